@@ -11,6 +11,11 @@ interface Case {
     /** Whether it matters if what is acknowledged was synced. */
     boolean dependsOnSync();
 
+    /** Whether a {@link PrebuiltProducer} writes. Such cases have a cluster of their own, which checks retention each second. */
+    default boolean usesPrebuiltBatches() {
+        return false;
+    }
+
     /** Measures, and adds the figures. */
     void measure(Round round) throws IOException, InterruptedException, ExecutionException;
 }

@@ -40,6 +40,12 @@ final class Cases {
         cases.add(LifeCase.START);
         cases.add(LifeCase.FAILOVER);
         cases.add(LifeCase.PARTITIONS);
+        for (int partitions : new int[] {1, 12, 100, 1_000}) {
+            cases.add(new CapacityCase(partitions, CapacityCase.Beside.NOTHING));
+        }
+        cases.add(new CapacityCase(100, CapacityCase.Beside.READERS));
+        cases.add(new CapacityCase(100, CapacityCase.Beside.RETENTION));
+        cases.addAll(List.of(StorageCase.values()));
         return cases;
     }
 }

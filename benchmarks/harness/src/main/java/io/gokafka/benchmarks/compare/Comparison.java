@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 
@@ -35,12 +37,14 @@ final class Comparison {
     }
 
     private static List<Figures.Ratio> ratios(List<Contender> contenders) {
-        return contenders.contains(Contender.GOKAFKA)
-                ? contenders.stream()
-                        .filter(c -> c != Contender.GOKAFKA)
-                        .map(c -> new Figures.Ratio(Contender.GOKAFKA.title(), c.title()))
-                        .toList()
-                : List.of();
+        List<Figures.Ratio> ratios = new ArrayList<>();
+        List<Contender> others = new ArrayList<>(contenders);
+        for (Contender ours : List.of(Contender.GOKAFKA_ROCKSDB, Contender.GOKAFKA)) {
+            if (others.remove(ours)) {
+                others.forEach(other -> ratios.add(new Figures.Ratio(ours.title(), other.title())));
+            }
+        }
+        return ratios;
     }
 
     Figures figures() {
@@ -61,22 +65,25 @@ final class Comparison {
                 order = order.reversed();
             }
             for (Contender contender : order) {
-                turn(round, contender);
+                turn(round, contender, false);
+                turn(round, contender, true);
             }
         }
         return failures == 0;
     }
 
-    private void turn(int round, Contender contender) throws IOException, InterruptedException {
-        List<Case> cases =
-                options.cases().stream().filter(contender::takesPartIn).toList();
+    private void turn(int round, Contender contender, boolean prebuilt) throws IOException, InterruptedException {
+        List<Case> cases = options.cases().stream()
+                .filter(contender::takesPartIn)
+                .filter(next -> next.usesPrebuiltBatches() == prebuilt)
+                .toList();
         if (cases.isEmpty()) {
             return;
         }
         Path directory = Files.createTempDirectory(options.directory, "gokafka-compare");
         Optional<TlsFolder> tls =
                 options.tls ? Optional.of(TlsFolder.make(image, directory.resolve("secure"))) : Optional.empty();
-        try (Peer peer = contender.start(image, jars, directory, tls);
+        try (Peer peer = contender.start(image, jars, directory, tls, prebuilt);
                 Round turn = new Round(contender.title(), peer, new Tools(jars, tls), figures, options.scale)) {
             boolean warm = false;
             for (Case next : cases) {
@@ -85,7 +92,11 @@ final class Comparison {
                 progress.accept(what);
                 try {
                     if (!warm && !(next instanceof LifeCase || next instanceof QueueCase)) {
-                        warmUp(turn);
+                        if (prebuilt) {
+                            warmUpWithBatches(turn);
+                        } else {
+                            warmUp(turn);
+                        }
                         warm = true;
                     }
                     next.measure(turn);
@@ -97,6 +108,20 @@ final class Comparison {
         } finally {
             Directories.delete(directory);
         }
+    }
+
+    private static void warmUpWithBatches(Round round) throws IOException, InterruptedException, ExecutionException {
+        String topic = round.createTopic(12);
+        List<Led> brokers = Led.of(round, topic);
+        AtomicBoolean ended = new AtomicBoolean();
+        CompletableFuture<Long> read = RawConsumer.start(brokers, ended::get);
+        try {
+            var _ = PrebuiltProducer.runFor(brokers, CapacityCase.WARM_UP);
+        } finally {
+            ended.set(true);
+        }
+        var _ = read.get();
+        round.deleteAndSettle(topic);
     }
 
     /** Brokers that are young are slow, some more than others; nothing of this is counted. */

@@ -5,6 +5,7 @@ import io.gokafka.benchmarks.peer.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +19,8 @@ enum Contender {
     KAFKA_SYNCED("Kafka, synced"),
     /** With its defaults: synced. */
     GOKAFKA("gokafka"),
+    /** With {@code storage=rocksdb}: synced. Measured only when it is named. */
+    GOKAFKA_ROCKSDB("gokafka, rocksdb"),
     /** With {@code consensus=jgroups-raft}: synced. Measured only when it is named. */
     GOKAFKA_JGROUPS_RAFT("gokafka, jgroups-raft");
 
@@ -60,21 +63,30 @@ enum Contender {
         return this != KAFKA_SYNCED || what.dependsOnSync();
     }
 
-    /** Starts three brokers in an empty directory. */
-    Peer start(Path image, Path jars, Path directory, Optional<TlsFolder> tls)
+    /**
+     * Starts three brokers in an empty directory.
+     *
+     * @param quickRetention whether retention is checked each second
+     */
+    Peer start(Path image, Path jars, Path directory, Optional<TlsFolder> tls, boolean quickRetention)
             throws IOException, InterruptedException {
-        return switch (this) {
-            case KAFKA -> Peer.kafka(jars, directory, BROKERS, Map.of(DELETE_DELAY, "1000"), tls);
-            case KAFKA_SYNCED ->
-                Peer.kafka(
-                        jars,
-                        directory,
-                        BROKERS,
-                        Map.of(DELETE_DELAY, "1000", "log.flush.interval.messages", "1"),
-                        tls);
-            case GOKAFKA -> Peer.gokafka(image, directory, BROKERS, Map.of(), tls);
-            case GOKAFKA_JGROUPS_RAFT ->
-                Peer.gokafka(image, directory, BROKERS, Map.of("consensus", "jgroups-raft"), tls);
-        };
+        Map<String, String> settings = new HashMap<>(
+                switch (this) {
+                    case KAFKA -> Map.of(DELETE_DELAY, "1000");
+                    case KAFKA_SYNCED -> Map.of(DELETE_DELAY, "1000", "log.flush.interval.messages", "1");
+                    case GOKAFKA -> Map.<String, String>of();
+                    case GOKAFKA_ROCKSDB -> Map.of("storage", "rocksdb");
+                    case GOKAFKA_JGROUPS_RAFT -> Map.of("consensus", "jgroups-raft");
+                });
+        boolean isKafka = this == KAFKA || this == KAFKA_SYNCED;
+        if (quickRetention) {
+            settings.putAll(
+                    isKafka
+                            ? Map.of("log.retention.check.interval.ms", "1000", "log.initial.task.delay.ms", "1000")
+                            : Map.of("retention-check-interval", "1s"));
+        }
+        return isKafka
+                ? Peer.kafka(jars, directory, BROKERS, settings, tls)
+                : Peer.gokafka(image, directory, BROKERS, settings, tls);
     }
 }

@@ -18,10 +18,13 @@ final class Options implements Command.Options {
 
     @Parameter(
             names = "--contenders",
-            description = "who is compared, separated by commas; gokafka-jgroups-raft is one more")
+            description = "who is compared, separated by commas; gokafka-rocksdb and gokafka-jgroups-raft are two more")
     List<String> contenders = Contender.usual();
 
-    @Parameter(names = "--only", description = "a regular expression: only cases in whose title it is found")
+    @Parameter(
+            names = "--only",
+            description =
+                    "a regular expression: only cases in whose title it is found. The cases 'storage:' run only then")
     String only = "";
 
     @Parameter(
@@ -118,7 +121,9 @@ final class Options implements Command.Options {
         Pattern wanted = Pattern.compile(only.isEmpty() && against != null ? VERSIONS_DIFFER : only);
         return Cases.all().stream()
                 .filter(c -> wanted.matcher(c.title()).find())
-                .filter(c -> !tls || !(c instanceof LifeCase || c instanceof CommitLatencyCase))
+                .filter(c ->
+                        !tls || !(c instanceof LifeCase || c instanceof CommitLatencyCase || c.usesPrebuiltBatches()))
+                .filter(c -> !only.isEmpty() || !(c instanceof StorageCase))
                 .toList();
     }
 

@@ -32,6 +32,8 @@ final class Report {
         PARTS.put("latency: ", "Latency of a record");
         PARTS.put("steady: ", "Keyed records at a steady rate, with a waiting consumer");
         PARTS.put("queues: ", "Queues: the workers of a share group");
+        PARTS.put("capacity: ", "Capacity with ready-made batches");
+        PARTS.put("storage: ", "Cold reads, space and starts");
         PARTS.put("life: ", "Memory, start, failure, idle partitions");
     }
 
@@ -88,7 +90,7 @@ final class Report {
     }
 
     private static boolean isMoreBetter(String row) {
-        return row.contains("records a second: ");
+        return row.contains("records a second: ") || row.endsWith("MiB a second");
     }
 
     private static String shortened(String row) {
@@ -105,7 +107,8 @@ final class Report {
         text.append(
                 "Written by `benchmarks/compare`; what it says and how to tune: [performance.md](../../reference/performance.md).\n\n");
         for (Figures.Ratio ratio : figures.ratios()) {
-            String file = "against-" + ratio.to().toLowerCase(Locale.ROOT).replace(", ", "-") + ".svg";
+            String file = (ratio.of().equals(Contender.GOKAFKA.title()) ? "" : "rocksdb-") + "against-"
+                    + ratio.to().toLowerCase(Locale.ROOT).replace(", ", "-") + ".svg";
             String title = ratio.of() + " against " + ratio.to() + ": how many times better";
             Files.writeString(folder.resolve(file), Chart.draw(title, bars(ratio)));
             text.append("![").append(title).append("](").append(file).append(")\n\n");

@@ -77,8 +77,25 @@ final class Round implements AutoCloseable {
     String createTopic(int partitions, Map<String, String> settings) throws ExecutionException, InterruptedException {
         Map<String, String> configs = new HashMap<>(settings);
         configs.put("min.insync.replicas", "2");
-        String topic = "compare-" + ++topics;
-        NewTopic created = new NewTopic(topic, partitions, REPLICAS).configs(configs);
+        return createLed(new NewTopic("compare-" + ++topics, partitions, REPLICAS).configs(configs), partitions);
+    }
+
+    /** Creates a topic whose only replicas are on the first of the peer's nodes. */
+    String createTopicOnFirstBroker(int partitions) throws ExecutionException, InterruptedException {
+        int first = admin.describeCluster().nodes().get().stream()
+                .filter(known -> nodeOf(known).equals(peer.nodes().getFirst()))
+                .findAny()
+                .orElseThrow()
+                .id();
+        Map<Integer, List<Integer>> replicas = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            replicas.put(partition, List.of(first));
+        }
+        return createLed(new NewTopic("compare-" + ++topics, replicas), partitions);
+    }
+
+    private String createLed(NewTopic created, int partitions) throws ExecutionException, InterruptedException {
+        String topic = created.name();
         create(created);
         while (!isLed(topic, partitions)) {
             Thread.sleep(10);
@@ -132,6 +149,13 @@ final class Round implements AutoCloseable {
 
     void delete(String topic) throws ExecutionException, InterruptedException {
         admin.deleteTopics(List.of(topic)).all().get();
+    }
+
+    /** Deletes a large topic, and leaves the brokers time to free its space before the next case. */
+    void deleteAndSettle(String topic) throws ExecutionException, InterruptedException, IOException {
+        delete(topic);
+        Thread.sleep(3L * SETTLE_MILLIS);
+        var _ = DiskCounters.of(peer.nodes().getFirst().directory()); // syncs
     }
 
     /**

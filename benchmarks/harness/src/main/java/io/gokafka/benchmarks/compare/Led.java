@@ -1,0 +1,52 @@
+package io.gokafka.benchmarks.compare;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** The partitions of a topic that one broker leads. */
+record Led(InetSocketAddress broker, String topic, List<Integer> partitions) {
+    static List<Led> of(Round round, String topic) throws ExecutionException, InterruptedException {
+        Map<InetSocketAddress, List<Integer>> byLeader = new HashMap<>();
+        for (var partition : Objects.requireNonNull(round.admin()
+                        .describeTopics(List.of(topic))
+                        .allTopicNames()
+                        .get()
+                        .get(topic))
+                .partitions()) {
+            InetSocketAddress leader = new InetSocketAddress(
+                    partition.leader().host(), partition.leader().port());
+            byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(partition.partition());
+        }
+        return byLeader.entrySet().stream()
+                .map(led -> new Led(led.getKey(), topic, led.getValue()))
+                .toList();
+    }
+
+    /** Something that a thread does with one broker; returns a number of bytes. */
+    interface Work {
+        long with(Led led) throws IOException;
+    }
+
+    /** Works with all the brokers at once, and gives the sum. */
+    static CompletableFuture<Long> start(List<Led> brokers, Work work) {
+        return brokers.stream()
+                .map(led -> CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                return work.with(led);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        task -> Thread.ofPlatform().daemon().start(task)))
+                .reduce(CompletableFuture.completedFuture(0L), (one, other) -> one.thenCombine(other, Long::sum));
+    }
+}

@@ -1,0 +1,151 @@
+package io.gokafka.benchmarks.compare;
+
+import io.gokafka.benchmarks.peer.Node;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+
+/** What a storage's layout costs besides writes. These cases fill the disk for a while, so they run only when {@code --only} names them. */
+enum StorageCase implements Case {
+    /** One of 100 partitions that were written together is read from the disk. */
+    COLD_READ("storage: one of 100 partitions, cold: MiB a second") {
+        @Override
+        public void measure(Round round) throws IOException, InterruptedException, ExecutionException {
+            String topic = round.createTopicOnFirstBroker(PARTITIONS);
+            List<Led> all = Led.of(round, topic);
+            var _ = PrebuiltProducer.fill(all, round.scaled(2_000) * MIB);
+            double[] speeds = new double[COLD_READS];
+            for (int i = 0; i < COLD_READS; i++) {
+                dropCache(round.peer().nodes().getFirst().directory());
+                long began = System.nanoTime();
+                long bytes = RawConsumer.start(
+                                List.of(new Led(all.getFirst().broker(), topic, List.of(i * 9))), () -> true)
+                        .get();
+                speeds[i] = bytes / CapacityCase.MIB / ((System.nanoTime() - began) / 1e9);
+            }
+            Arrays.sort(speeds);
+            round.add(title(), speeds[COLD_READS / 2]);
+            round.deleteAndSettle(topic);
+        }
+    },
+    /** One topic keeps all its records. Nine times as many bytes go to a topic with short retention, in turns of a few megabytes. */
+    MIXED_RETENTION("storage: mixed retentions, disk in use for a live byte") {
+        @Override
+        public void measure(Round round) throws IOException, InterruptedException, ExecutionException {
+            List<String> topics = List.of(round.createTopic(12), round.createTopic(12, CapacityCase.keeping(32 * MIB)));
+            List<Led> kept = Led.of(round, topics.getFirst());
+            List<Led> expiring = Led.of(round, topics.getLast());
+            for (long bytes = 0; bytes < round.scaled(2_500) * MIB; ) {
+                bytes += PrebuiltProducer.fill(kept, 2 * MIB) + PrebuiltProducer.fill(expiring, 27 * MIB);
+            }
+            round.add(title() + ", as the load ends", diskInUse(round) / liveBytes(round));
+            Thread.sleep(RECLAIM_MILLIS);
+            round.add(title() + ", " + RECLAIM_MILLIS / 1000 + " s later", diskInUse(round) / liveBytes(round));
+            round.delete(topics.getFirst());
+            round.deleteAndSettle(topics.getLast());
+        }
+    },
+    /** One broker is killed with little data, and with ten times as much. */
+    GROWTH("storage: after SIGKILL") {
+        @Override
+        public void measure(Round round) throws IOException, InterruptedException, ExecutionException {
+            String topic = round.createTopicOnFirstBroker(PARTITIONS);
+            Node node = round.peer().nodes().getFirst();
+            long stored = 0;
+            for (int megabytes : new int[] {round.scaled(2_000), round.scaled(20_000)}) {
+                stored += PrebuiltProducer.fill(Led.of(round, topic), megabytes * 1_000_000L - stored);
+                node.kill();
+                long began = System.nanoTime();
+                round.peer().startAgain();
+                awaitAllPartitions(round, topic, node);
+                String what = title() + " with " + megabytes / 1000 + " GB: ";
+                round.add(what + "ms until all partitions take records", (System.nanoTime() - began) / 1e6);
+                round.add(what + "resident memory, MiB", node.residentBytes() / CapacityCase.MIB);
+                round.peer().awaitBrokers(round.peer().nodes().size());
+            }
+            round.deleteAndSettle(topic);
+        }
+    };
+
+    private static final long MIB = 1 << 20;
+    private static final int PARTITIONS = 100;
+    private static final int COLD_READS = 9;
+    private static final int RECLAIM_MILLIS = 10_000;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+
+    private final String title;
+
+    StorageCase(String title) {
+        this.title = title;
+    }
+
+    /** GNU dd tells Linux to forget a file's pages, which needs no privilege. */
+    private static void dropCache(Path folder) throws IOException, InterruptedException {
+        String script =
+                "sync -f \"$1\" && find \"$1\" -type f -size +64k -exec dd if={} iflag=nocache count=0 status=none ';'";
+        if (new ProcessBuilder("sh", "-c", script, "sh", folder.toString())
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IOException("cannot drop the page cache of " + folder);
+        }
+    }
+
+    private static double diskInUse(Round round) throws IOException, InterruptedException {
+        long kibibytes = 0;
+        for (Node node : round.peer().nodes()) {
+            Process du = new ProcessBuilder("du", "-sk", node.directory().toString()).start();
+            kibibytes += Long.parseLong(
+                    new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?s)\\s.*", ""));
+            du.waitFor();
+        }
+        return kibibytes * 1024.0;
+    }
+
+    private static long liveBytes(Round round) throws ExecutionException, InterruptedException {
+        List<Integer> brokers = round.admin().describeCluster().nodes().get().stream()
+                .map(node -> node.id())
+                .toList();
+        return round.admin().describeLogDirs(brokers).allDescriptions().get().values().stream()
+                .flatMap(directories -> directories.values().stream())
+                .flatMap(directory -> directory.replicaInfos().values().stream())
+                .mapToLong(replica -> replica.size())
+                .sum();
+    }
+
+    private static void awaitAllPartitions(Round round, String topic, Node node) throws InterruptedException {
+        String[] address = node.address().split(":", 2);
+        Led all = new Led(
+                new InetSocketAddress(address[0], Integer.parseInt(address[1])),
+                topic,
+                IntStream.range(0, PARTITIONS).boxed().toList());
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (!PrebuiltProducer.allTakeABatch(all)) {
+            if (System.nanoTime() > deadline) {
+                throw new IllegalStateException(round.peer().name() + " has not come back within " + START_TIMEOUT);
+            }
+            Thread.sleep(20);
+        }
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+
+    @Override
+    public boolean dependsOnSync() {
+        return false;
+    }
+
+    @Override
+    public boolean usesPrebuiltBatches() {
+        return true;
+    }
+}
