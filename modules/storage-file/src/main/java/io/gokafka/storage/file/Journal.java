@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Journal {
     /** Writing more bytes twice would cost more than the sync that sharing saves. */
-    private static final long LARGEST_PIECE = 128 << 10;
+    private static final long LARGEST_PIECE = RecentWrites.MAX_WRITE;
 
     /** The same for a lone sync. The journal saves that sync only the write of the segment's new length. */
     private static final long LARGEST_LONE_PIECE = 32 << 10;

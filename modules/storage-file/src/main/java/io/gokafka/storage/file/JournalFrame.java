@@ -128,7 +128,7 @@ final class JournalFrame {
         }
 
         /**
-         * Reads the bytes from the segment.
+         * Copies the bytes from memory, or else reads them from the segment.
          *
          * @return false when they are not those that were written: then the piece is of no segment, and a sync will tell more
          */
@@ -136,14 +136,18 @@ final class JournalFrame {
         public boolean fill() throws IOException {
             boolean filled = false;
             try {
-                segment.readBack(bytes, from);
-                filled = isWhole(bytes.rewind());
+                filled = segment.unsynced().take(from, bytes) || readBack();
                 return filled;
             } finally {
                 if (!filled) {
                     buffer.putLong(serialAt, NO_SERIAL);
                 }
             }
+        }
+
+        private boolean readBack() throws IOException {
+            segment.readBack(bytes, from);
+            return isWhole(bytes.rewind());
         }
     }
 

@@ -19,9 +19,6 @@ import java.util.Optional;
  * <p>For the one thread that changes the log.
  */
 final class LogAppender {
-    /** A lone batch up to this size takes none of the large {@link WriteBuffers}: thousands of logs may begin a term at once. */
-    private static final int SMALL_BATCH = 4 << 10;
-
     private final LogContext context;
     private final LogState state;
     private final LogChanges changes;
@@ -111,11 +108,16 @@ final class LogAppender {
     }
 
     private void writeBytes(Segment segment, long start, List<RecordBatch> run) throws IOException {
-        if (run.size() == 1 && run.getFirst().sizeInBytes() <= SMALL_BATCH) {
-            segment.write(run.getFirst().buffer().slice(), start);
+        WriteBuffers buffers = context.shared().buffers();
+        long size = 0;
+        for (RecordBatch batch : run) {
+            size += batch.sizeInBytes();
+        }
+        Optional<RecentWrites.Write> small = buffers.recent().begin(size);
+        if (small.isPresent()) {
+            writeSmall(segment, start, run, small.get());
             return;
         }
-        WriteBuffers buffers = context.shared().buffers();
         Optional<ByteBuffer> buffer = buffers.beginAppend();
         if (buffer.isEmpty()) {
             writeEach(segment, start, run);
@@ -125,6 +127,18 @@ final class LogAppender {
             writeGathered(segment, start, run, buffer.get());
         } finally {
             buffers.endAppend(buffer.get());
+        }
+    }
+
+    private static void writeSmall(Segment segment, long start, List<RecordBatch> run, RecentWrites.Write write)
+            throws IOException {
+        try {
+            ByteBuffer bytes = write.bytes();
+            run.forEach(batch -> bytes.put(batch.buffer()));
+            segment.write(bytes, start);
+            segment.unsynced().add(start, write);
+        } finally {
+            write.end();
         }
     }
 

@@ -24,6 +24,7 @@ final class Segment {
     private final PooledFile reading;
     private final PooledFile writing;
     private final ReadMarks marks = new ReadMarks();
+    private final UnsyncedWrites unsynced = new UnsyncedWrites();
     private final ReentrantLock indexLock = new ReentrantLock();
     private volatile long size;
     private volatile long maxTimestamp;
@@ -61,6 +62,10 @@ final class Segment {
 
     ReadMarks marks() {
         return marks;
+    }
+
+    UnsyncedWrites unsynced() {
+        return unsynced;
     }
 
     long serial() {

@@ -22,6 +22,12 @@ final class WriteBuffers {
     private final AtomicInteger idleCount = new AtomicInteger();
 
     private final Semaphore appends = new Semaphore(KEPT);
+    private final RecentWrites recent = new RecentWrites();
+
+    /** The buffers for small appends. */
+    RecentWrites recent() {
+        return recent;
+    }
 
     /** A buffer for an append, which can do without one. Give it back by {@link #endAppend}. */
     Optional<ByteBuffer> beginAppend() {
