@@ -13,7 +13,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** What the brokers take from a {@link PrebuiltProducer}. Kafka's own tool would use much of a small machine's CPU time itself. */
 record CapacityCase(int partitions, Beside beside) implements Case {
     static final double MIB = 1 << 20;
-    static final Duration WARM_UP = Duration.ofSeconds(15);
+
+    /** Three JVMs on two cores compile for about this long. */
+    static final Duration WARM_UP = Duration.ofSeconds(45);
 
     private static final Duration SETTLE = Duration.ofSeconds(2);
     private static final int MILLIS = 8_000;

@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 
@@ -111,16 +109,10 @@ final class Comparison {
     }
 
     private static void warmUpWithBatches(Round round) throws IOException, InterruptedException, ExecutionException {
-        String topic = round.createTopic(12);
+        String topic = round.createTopic(100);
         List<Led> brokers = Led.of(round, topic);
-        AtomicBoolean ended = new AtomicBoolean();
-        CompletableFuture<Long> read = RawConsumer.start(brokers, ended::get);
-        try {
-            var _ = PrebuiltProducer.runFor(brokers, CapacityCase.WARM_UP);
-        } finally {
-            ended.set(true);
-        }
-        var _ = read.get();
+        var _ = PrebuiltProducer.runFor(brokers, CapacityCase.WARM_UP);
+        var _ = RawConsumer.start(brokers, () -> true).get();
         round.deleteAndSettle(topic);
     }
 

@@ -191,6 +191,11 @@ final class Engine implements AutoCloseable {
         return reclaimer;
     }
 
+    /** For tests. */
+    OffsetIndex index() {
+        return places.index();
+    }
+
     /** For a log that no other thread opens or deletes. */
     ReplicaStore open(LogId id, LogConfig config, Runnable onClose) {
         health.check();

@@ -84,7 +84,7 @@ record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long 
         }
         try (LogSlice slice = places.slice(Extents.of(chunk))) {
             List<RecordBatch> batches =
-                    Batches.verified(slice.toBuffer(), chunk.start().offset(), "a log");
+                    BatchCheck.verified(slice.toBuffer(), chunk.start().offset(), "a log");
             target.add(new Run(
                     chunk.log(),
                     chunk.segment(),

@@ -40,7 +40,8 @@ record Frame(
         for (ByteBuffer part : body) {
             length = Math.addExact(length, part.remaining());
         }
-        return new Frame(type, log, body, length, Checksums.of(body), entries, created);
+        return new Frame(
+                type, log, body, length, type.hasEntries() ? Run.checksum(body) : Checksums.of(body), entries, created);
     }
 
     FrameHeader header(long synced) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param log the log's number
  * @param length bytes of the body
- * @param checksum CRC-32C of the body
+ * @param checksum CRC-32C of the body; for entries see {@link Run#checksum}
  * @param synced the shared log was durable up to this {@link Place} when the frame was appended
  */
 record FrameHeader(FrameType type, long log, int length, int checksum, long synced) {
@@ -32,6 +32,11 @@ record FrameHeader(FrameType type, long log, int length, int checksum, long sync
     /** Bytes of the whole frame. */
     long frameSize() {
         return SIZE + (long) length;
+    }
+
+    /** Whether a body is the one that was written with this header. */
+    boolean matches(ByteBuffer body) {
+        return type.hasEntries() ? Run.isWhole(body, checksum) : Checksums.of(body) == checksum;
     }
 
     ByteBuffer encode(long salt, long place) {

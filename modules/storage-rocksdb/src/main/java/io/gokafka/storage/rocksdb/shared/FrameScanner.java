@@ -60,7 +60,7 @@ final class FrameScanner implements AutoCloseable {
         }
         position += header.frameSize();
         ByteBuffer body = bytes(from + FrameHeader.SIZE, header.length());
-        if (Checksums.of(body) != header.checksum()) {
+        if (!header.matches(body)) {
             return Optional.of(new Gap(Place.of(file, from), Place.of(file, position), Optional.of(header)));
         }
         hasEnded = header.type() == FrameType.END;

@@ -129,7 +129,7 @@ final class LogReader {
                 ByteBuffer bytes = slice.toBuffer();
                 ByteBuffer body = bytes.slice(FrameHeader.SIZE, frame.size() - FrameHeader.SIZE);
                 return FrameHeader.decode(bytes, 0, salt, frame.place())
-                        .filter(header -> header.checksum() == Checksums.of(body))
+                        .filter(header -> header.matches(body))
                         .map(_ -> body)
                         .orElseThrow(() -> new CorruptLogException("the snapshot of log " + image.id()
                                 + " is damaged at " + places.files().folder().describe(frame.place())));

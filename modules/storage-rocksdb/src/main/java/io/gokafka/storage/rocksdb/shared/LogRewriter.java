@@ -75,7 +75,7 @@ record LogRewriter(OpenLog log, LogReader reader, LogFolder folder) {
             if (bytes.isEmpty()) {
                 return false;
             }
-            for (RecordBatch batch : Batches.verified(bytes.get(), offset, "log " + log.id())) {
+            for (RecordBatch batch : BatchCheck.verified(bytes.get(), offset, "log " + log.id())) {
                 if (batch.leaderEpoch() != layout.terms().termAt(index)) {
                     throw new CorruptLogException(
                             "log " + log.id() + " is damaged: entry " + index + " has a wrong term");

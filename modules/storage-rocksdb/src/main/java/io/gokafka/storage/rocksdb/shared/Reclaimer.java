@@ -45,6 +45,7 @@ final class Reclaimer {
 
     /** Returns whether another pass may free more at once. */
     boolean pass() throws IOException, InterruptedException {
+        places.files().deleteRetired();
         long began = System.nanoTime();
         long generation = places.index().generation();
         // Files and segments are listed before the logs are asked. Else a new segment would look dead.

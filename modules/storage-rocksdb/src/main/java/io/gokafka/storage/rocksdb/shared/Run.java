@@ -22,6 +22,28 @@ record Run(long log, long segment, long firstIndex, long highestBefore, long fir
     /** A run ends after so many bytes, which bounds the memory of a replay. */
     static final int MAX_BYTES = 1 << 20;
 
+    /** A batch's own checksum covers all but these first bytes: base offset, length, term, version and that checksum. */
+    private static final int UNCOVERED_BYTES = 21;
+
+    /** The checksum of an {@linkplain #encode encoded} run. Covers only what the batches' own checksums do not cover, so an append reads no batch twice. */
+    static int checksum(List<ByteBuffer> parts) {
+        List<ByteBuffer> uncovered = new ArrayList<>(parts);
+        for (int i = 1; i < parts.size(); i++) {
+            uncovered.set(i, parts.get(i).slice(parts.get(i).position(), UNCOVERED_BYTES));
+        }
+        return Checksums.of(uncovered);
+    }
+
+    /** Whether a frame's body is a run that has a checksum, and whose batches have their own checksums. */
+    static boolean isWhole(ByteBuffer body, int checksum) {
+        try {
+            Run run = decode(0, body.duplicate());
+            return checksum(run.encode()) == checksum && run.batches().stream().allMatch(RecordBatch::crcMatches);
+        } catch (CorruptLogException _) {
+            return false;
+        }
+    }
+
     List<ByteBuffer> encode() {
         List<ByteBuffer> parts = new ArrayList<>(1 + batches.size());
         parts.add(ByteBuffer.allocate(OVERHEAD - FrameHeader.SIZE)

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Checks batches before they are copied, because a copy gets a new frame with a right checksum. */
-final class Batches {
-    private Batches() {}
+final class BatchCheck {
+    private BatchCheck() {}
 
     /**
      * The batches of a buffer, at least one.

@@ -1,0 +1,196 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.storage.EntryVerifier;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.Snapshot;
+import io.gokafka.tck.storage.Batches;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Space comes back. */
+class ReclaimTest {
+    @TempDir
+    Path directory;
+
+    private World world;
+
+    @BeforeEach
+    void open() {
+        world = new World(directory, "64KiB");
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    private void keepLastSegment(String name) {
+        world.log(name).dropPrefix(world.log(name).segments().getLast().firstIndex());
+    }
+
+    @Test
+    void filesWithoutLiveBytesGoAndNothingIsCopied() throws IOException {
+        world.fill(400, "a", "b");
+        world.delete("a");
+        world.delete("b");
+        world.reclaim();
+        assertEquals(1, world.folder().files().size());
+        assertEquals(0, world.bytesOnDisk());
+        assertEquals(List.of(), world.storage().engine().index().read(IndexDatabase::segments));
+    }
+
+    @Test
+    void aSmallLogWithLongRetentionPinsNothingAndIsCopiedAboutOnce() throws IOException {
+        Snapshot snapshot = new Snapshot(1, 1, 1, List.of(), new byte[] {1, 2, 3});
+        world.store("kept").snapshots().store(snapshot);
+        Map<Integer, Long> copies = new HashMap<>();
+        for (int round = 0; round < 100; round++) {
+            world.fill(5, "kept");
+            world.fill(60, "busy");
+            keepLastSegment("busy");
+            world.reclaim();
+            for (int file : world.folder().files().headSet(0)) {
+                copies.put(file, Files.size(world.folder().file(file)));
+            }
+        }
+        long live = world.log("kept").sizeInBytes() + world.log("busy").sizeInBytes();
+        assertTrue(world.bytesOnDisk() < 1.4 * live + (64 << 10), world.bytesOnDisk() + " for " + live);
+        long copied = copies.values().stream().mapToLong(Long::longValue).sum();
+        assertTrue(copied < 6 * live, copied + " for " + live);
+        world.kill();
+        Indexes.delete(directory.resolve("index"));
+        world.startAgain();
+        assertEquals(500, world.check("kept"));
+        assertEquals(Optional.of(snapshot), world.store("kept").snapshots().load());
+    }
+
+    @Test
+    void aMostlyDeadFileAmongFullFilesIsRewrittenOnceItHasSettled() throws IOException {
+        world.fill(1, "kept");
+        world.fill(150, "busy");
+        world.fill(2000, "large");
+        world.delete("busy");
+        world.reclaim();
+        assertEquals(1, Place.file(world.placeOf("kept", 0)));
+        world.clock().advance(RewritePolicy.SETTLED);
+        world.reclaim();
+        assertFalse(world.folder().files().contains(1));
+        assertEquals(1, world.check("kept"));
+    }
+
+    @Test
+    void aSliceKeepsItsFilesUntilItIsClosed() throws IOException {
+        world.fill(200, "a", "b");
+        try (LogSlice slice = world.log("a").read(0, 10, Integer.MAX_VALUE)) {
+            world.delete("b");
+            world.reclaim();
+            assertTrue(world.folder().files().contains(1));
+            assertEquals(World.value("a", 9), Batches.values(slice).getLast());
+        }
+        world.reclaim();
+        assertFalse(world.folder().files().contains(1));
+    }
+
+    @Test
+    void aFileThatWasCopiedButNotDeletedDoesNoHarm() throws IOException {
+        world.fill(200, "a", "b");
+        byte[] first = Files.readAllBytes(world.folder().file(1));
+        world.delete("b");
+        world.reclaim();
+        world.kill();
+        Files.write(world.folder().file(1), first, StandardOpenOption.CREATE_NEW);
+        world.startAgain();
+        assertEquals(200, world.check("a"));
+        world.reclaim();
+        assertFalse(world.folder().files().contains(1));
+        assertEquals(200, world.check("a"));
+    }
+
+    @Test
+    void theOutputOfARunningCompactionIsLive() {
+        world.fill(4000, "a");
+        PartitionLog log = world.log("a");
+        assertTrue(log.rewrite(1, log.segments().getLast().firstIndex() - 1, batch -> {
+            if (batch.baseOffset() % 100 == 0) {
+                world.fill(200, "other");
+                world.delete("other");
+                world.reclaim();
+            }
+            return Optional.of(batch);
+        }));
+        world.reclaim();
+        assertEquals(4000, world.check("a"));
+    }
+
+    @Test
+    void readersNeverMissAnEntryThatIsBeingMoved() throws InterruptedException, ExecutionException {
+        world.fill(1, "kept");
+        PartitionLog kept = world.log("kept");
+        AtomicBoolean done = new AtomicBoolean();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            Future<?> reader = threads.submit(() -> {
+                while (!done.get()) {
+                    long last = kept.bounds().lastIndex();
+                    assertTrue(EntryVerifier.read(kept, Math.max(1, last - 10), last, 1 << 20)
+                                    .nextIndex()
+                            > last);
+                }
+            });
+            try {
+                for (int round = 0; round < 60 && !reader.isDone(); round++) {
+                    world.fill(2, "kept");
+                    world.fill(150, "busy");
+                    world.delete("busy");
+                    world.clock().advance(RewritePolicy.SETTLED);
+                    world.reclaim();
+                }
+            } finally {
+                done.set(true);
+            }
+            reader.get();
+        }
+    }
+
+    @Test
+    void theFilesOfManyStartsAreMerged() throws IOException {
+        for (int start = 0; start < 20; start++) {
+            world.fill(10, "a");
+            world.close();
+            world.startAgain();
+        }
+        world.reclaim();
+        assertTrue(world.folder().files().size() < 8, world.folder().files().toString());
+        assertEquals(200, world.check("a"));
+    }
+
+    @Test
+    void aRewriteTakesAtMostHalfOfTheFreeSpace() {
+        List<FileUsage> files =
+                List.of(new FileUsage(1, 1000, 300, Instant.EPOCH), new FileUsage(2, 1000, 100, Instant.EPOCH));
+        RewritePolicy policy = new RewritePolicy(1000);
+        assertEquals(files.reversed(), policy.choose(files, _ -> true, 800, Instant.EPOCH));
+        assertEquals(List.of(files.getLast()), policy.choose(files, _ -> true, 700, Instant.EPOCH));
+        assertEquals(List.of(), policy.choose(files, _ -> true, 100, Instant.EPOCH));
+    }
+}

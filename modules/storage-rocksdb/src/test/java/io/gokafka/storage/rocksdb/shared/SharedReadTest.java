@@ -1,0 +1,84 @@
+package io.gokafka.storage.rocksdb.shared;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.tck.storage.Batches;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How entries leave their files. */
+class SharedReadTest {
+    @TempDir
+    Path directory;
+
+    /** Takes few bytes at a time, as a socket with a full buffer. */
+    private record Slow(ByteArrayOutputStream taken, Random random) implements WritableByteChannel {
+        @Override
+        public int write(ByteBuffer bytes) {
+            byte[] some = new byte[Math.min(bytes.remaining(), random.nextInt(90_000))];
+            bytes.get(some);
+            taken.writeBytes(some);
+            return some.length;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return true;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void largeAndSmallBatchesAmongOtherLogsArriveWholeInAnyPortions(@TempDir Path out) throws IOException {
+        Random random = new Random(1);
+        ByteArrayOutputStream expected = new ByteArrayOutputStream();
+        try (World world = new World(directory, "256KiB")) {
+            for (int index = 1; index <= 600; index++) {
+                ByteBuffer batch = Batches.ofSize(1, 100 + random.nextInt(random.nextInt(8) == 0 ? 100_000 : 1000));
+                world.log("a").append(index, List.of(batch));
+                Channels.newChannel(expected).write(batch.duplicate());
+                IntStream.range(0, random.nextInt(10)).forEach(_ -> world.append("b"));
+            }
+            try (LogSlice slice = world.log("a").readEntries(1, 600, Integer.MAX_VALUE);
+                    FileChannel file = Disk.create(out.resolve("sent"))) {
+                Slow slow = new Slow(new ByteArrayOutputStream(), random);
+                for (WritableByteChannel target : List.of(file, slow)) {
+                    for (long at = 0; at < slice.size(); ) {
+                        at += slice.transferTo(at, random.nextInt(200_000), target);
+                    }
+                }
+                assertEquals(ByteBuffer.wrap(expected.toByteArray()), slice.toBuffer());
+                assertArrayEquals(expected.toByteArray(), slow.taken().toByteArray());
+                assertArrayEquals(expected.toByteArray(), Files.readAllBytes(out.resolve("sent")));
+            }
+        }
+    }
+
+    @Test
+    void aReaderOfOldEntriesHasItsNextEntriesReadAhead() throws IOException, InterruptedException {
+        try (World world = new World(directory, "1MiB")) {
+            world.fill(3000, "a", "b", "c");
+            world.log("a").read(0, Long.MAX_VALUE, 16 << 10).close();
+            long later = Place.position(world.placeOf("a", 200));
+            assertTrue(world.nextAdvice().stream()
+                    .anyMatch(range -> range.position() <= later && later < range.position() + range.length()));
+            PageCache.willNeed(world.folder().file(1), List.of(new PageCache.Range(0, 4096)));
+        }
+    }
+}
