@@ -9,11 +9,11 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker whose database is damaged, and with it all of its logs, sets it aside and gets everything from the others, without an operator; the only one
- * there is refuses to start, and keeps it.
+ * Damage of a shared log is repaired without an operator, and costs no more than it has touched. The only broker of a cluster keeps what it cannot
+ * repair.
  */
 @Tag("ci")
 class RocksRepairIT {
@@ -38,21 +38,31 @@ class RocksRepairIT {
     @TempDir
     Path directory;
 
-    private interface Damage {
-        void to(Path database) throws IOException;
+    private interface Harm {
+        void to(Path storage) throws IOException;
     }
 
+    /** @param logged what the broker says of the damage, once */
+    private record Damage(Harm harm, String logged, boolean costsAllLogs) {}
+
     @Test
-    void aBrokerWithADamagedDatabaseGetsEverythingFromTheOthers() throws Exception {
+    void aBrokerGetsFromTheOthersWhatDamageHasTaken() throws Exception {
         List<Damage> damages = List.of(
-                database -> Files.delete(largest(database, ".sst")),
-                RocksRepairIT::cutTheWriteAheadLog,
-                database -> flipABit(largest(database, "MANIFEST")));
+                new Damage(
+                        storage -> Files.writeString(storage.resolve("index/CURRENT"), "?"),
+                        "is rebuilt from the shared log",
+                        false),
+                new Damage(RocksRepairIT::flipASyncedRecord, "is damaged, and is set aside", false),
+                new Damage(RocksRepairIT::deleteTheCheckpoint, "all of it is set aside", true));
         try (TestCluster cluster = TestCluster.ofThree(
-                        directory, "storage=rocksdb", "storage.rocksdb.write-buffers=4MiB", RepairIT.QUICK_RETURN);
+                        directory,
+                        "storage=rocksdb",
+                        "storage.rocksdb.file-size=1MiB",
+                        "scrub-interval=3s",
+                        RepairIT.QUICK_RETURN);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(TOPIC, PARTITIONS.size(), 3, Map.of());
-            // Large records fill the write buffers. The traffic has small ones, or each repair would have more to copy
+            // Large records fill several files. The traffic has small ones, or each repair would have more to copy
             // than the last.
             PARTITIONS.forEach(
                     partition -> Values.write(client, partition, Collections.nCopies(250, ".".repeat(8_000))));
@@ -80,13 +90,15 @@ class RocksRepairIT {
 
     private void repair(TestCluster cluster, BrokerNode node, Damage damage) throws IOException {
         node.kill();
-        damage.to(database(node));
+        damage.harm().to(storage(node));
         int logged = node.logText().length();
         node.start();
         cluster.awaitReady(node);
+        Await.until(node::logText, TestCluster.PATIENCE, () -> node.logText().indexOf(damage.logged(), logged) >= 0);
         String log = node.logText().substring(logged);
-        assertTrue(log.contains("is damaged") && log.contains("all of it is set aside"), log);
-        assertTrue(Files.isDirectory(data(node).resolve("storage~damaged").resolve("db")), log);
+        assertEquals(
+                1, log.lines().filter(line -> line.contains(damage.logged())).count(), log);
+        assertEquals(damage.costsAllLogs(), Files.isDirectory(data(node).resolve("storage~damaged/log")), log);
     }
 
     /** It has as much of each partition as another had when it began, and leads one: it remembers, and votes. */
@@ -150,8 +162,8 @@ class RocksRepairIT {
                 client.topics().create(TOPIC, 1, 1, Map.of());
             }
             node.kill();
-            cutTheWriteAheadLog(database(node));
-            long manifest = Files.size(largest(database(node), "MANIFEST"));
+            deleteTheCheckpoint(storage(node));
+            List<Path> files = sharedFiles(storage(node));
 
             int logged = node.logText().length();
             node.start();
@@ -160,7 +172,7 @@ class RocksRepairIT {
             String log = node.logText().substring(logged);
             assertTrue(log.contains("is damaged") && log.contains("gokafka storage verify"), log);
             assertFalse(log.contains("\tat "), log);
-            assertTrue(manifest > 0 && Files.isDirectory(database(node)));
+            assertEquals(files, sharedFiles(storage(node)));
             assertFalse(Files.exists(data(node).resolve("storage~damaged")));
         }
     }
@@ -169,28 +181,33 @@ class RocksRepairIT {
         return directory.resolve(node.id());
     }
 
-    private Path database(BrokerNode node) {
-        return data(node).resolve("storage").resolve("db");
+    private Path storage(BrokerNode node) {
+        return data(node).resolve("storage");
     }
 
-    private static Path largest(Path database, String part) throws IOException {
-        try (Stream<Path> files = Files.list(database)) {
-            return files.filter(file -> file.getFileName().toString().contains(part))
-                    .max((one, other) ->
-                            Long.compare(one.toFile().length(), other.toFile().length()))
-                    .orElseThrow();
+    /** The newest first. */
+    private static List<Path> sharedFiles(Path storage) throws IOException {
+        try (Stream<Path> files = Files.list(storage.resolve("log"))) {
+            return files.filter(file -> file.toString().endsWith(".log"))
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
         }
     }
 
-    private static void cutTheWriteAheadLog(Path database) throws IOException {
-        Path log = largest(database, ".log");
-        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            assertTrue(channel.size() > 0, log.toString());
-            channel.truncate(channel.size() / 2);
+    /** The last of the large records, which the start replays or the scrub finds. */
+    private static void flipASyncedRecord(Path storage) throws IOException {
+        for (Path file : sharedFiles(storage)) {
+            int position = Files.readString(file, StandardCharsets.ISO_8859_1).lastIndexOf(".".repeat(100));
+            if (position >= 0) {
+                ReplicaFiles.flipABit(file, position);
+                return;
+            }
         }
+        throw new AssertionError("no file has a large record");
     }
 
-    private static void flipABit(Path file) throws IOException {
-        ReplicaFiles.flipABit(file, Files.size(file) / 2);
+    private static void deleteTheCheckpoint(Path storage) throws IOException {
+        Files.delete(storage.resolve("checkpoint.1"));
+        Files.delete(storage.resolve("checkpoint.2"));
     }
 }

@@ -25,7 +25,7 @@ class RocksStorageIT {
             BrokerNode node = cluster.add();
             node.start();
             cluster.awaitReady(node);
-            assertTrue(Files.isDirectory(data(node).resolve("db")), "the database is there");
+            assertTrue(Files.isDirectory(data(node).resolve("index")), "the index is there");
             for (int i = 0; i < 5; i++) {
                 run("produce", node.grpc(), "t", "0", "v" + i);
             }

@@ -8,6 +8,7 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.storage.StorageUse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -46,8 +47,8 @@ public final class Stored implements AutoCloseable {
     }
 
     private static Stored open(String storage, int segmentBytes, Folder folder) {
-        Storage opened =
-                provider(storage).open(new StorageContext(folder.path(), Settings.defaults(), Clock.systemUTC()));
+        Storage opened = provider(storage)
+                .open(new StorageContext(folder.path(), Settings.defaults(), Clock.systemUTC()), StorageUse.SYNCED);
         LogConfig config = new LogConfig(segmentBytes, Duration.ofDays(7));
         return new Stored(folder, opened, opened.open(new LogId("log"), config));
     }

@@ -1,6 +1,7 @@
 package io.gokafka.distribution.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.client.GokafkaClient;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A cluster of a released version is upgraded with its feature level held, rolled back, and upgraded for good. Each change goes broker by broker,
  * while a producer writes. The cluster has both storages, so the rollback fails when any plugin has written what the released version cannot read.
+ * At the end, the broker with RocksDB is converted to the shared log.
  */
 class RollingUpgradeIT {
     private static final String[] HOLD = {"--set", "hold-feature-level=true"};
@@ -66,6 +68,7 @@ class RollingUpgradeIT {
                 before.check();
                 held.write();
                 assertEquals(release.level, Release.levelOf(cluster));
+                assertTrue(convertRocksDb(cluster).contains("finish the upgrade"));
 
                 roll(cluster, released);
                 before.check();
@@ -81,6 +84,7 @@ class RollingUpgradeIT {
                         "the level is raised",
                         Kafka.PATIENCE,
                         () -> Release.levelOf(cluster) == FeatureLevel.NEWEST.number());
+                assertTrue(convertRocksDb(cluster).contains("to the newest format of rocksdb"));
                 before.resume();
                 assertEquals(producer.finish(), producer.stored(kafka));
             }
@@ -101,6 +105,20 @@ class RollingUpgradeIT {
             cluster.awaitReady(node);
             awaitAllInSync(cluster);
         }
+    }
+
+    /** Stops the broker with RocksDB, asks for the shared log, and starts the broker again. Returns what the command has said. */
+    private static String convertRocksDb(TestCluster cluster) throws Exception {
+        BrokerNode node = cluster.node(1);
+        awaitAllInSync(cluster);
+        node.stop();
+        Image.Result result = Image.built()
+                .run("storage", "convert", "--to", "rocksdb", node.data().toString());
+        assertEquals(0, result.exit(), result.err());
+        node.start(HOLD);
+        cluster.awaitReady(node);
+        awaitAllInSync(cluster);
+        return result.out();
     }
 
     /** The first releases lack {@code /health/in-sync}. */

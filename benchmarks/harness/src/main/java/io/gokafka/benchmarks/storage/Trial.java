@@ -8,6 +8,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageProvider;
+import io.gokafka.api.storage.StorageUse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,8 +29,8 @@ final class Trial {
         int batchBytes = Integer.parseInt(args[4]);
         int amount = Integer.parseInt(args[5]);
         long begin = System.nanoTime();
-        try (Storage storage =
-                provider(args[1]).open(new StorageContext(directory, new Settings(Map.of()), Clock.systemUTC()))) {
+        try (Storage storage = provider(args[1])
+                .open(new StorageContext(directory, new Settings(Map.of()), Clock.systemUTC()), StorageUse.SYNCED)) {
             List<PartitionLog> logs = open(storage, partitions);
             switch (args[0]) {
                 case "load" -> new Load(logs, batchBytes, amount).run();

@@ -25,7 +25,11 @@ public final class Faults {
 
     private Faults() {}
 
-    /** @param what what could not be done, for the operator */
+    /**
+     * Of a read.
+     *
+     * @param what what could not be done, for the operator
+     */
     public static StorageException of(String what, RocksDBException e) {
         return isDamage(e) ? damage(what, e) : new StorageException(what + ": " + e.getMessage(), asWithFiles(e));
     }

@@ -59,7 +59,7 @@ public record RocksSettings(
             "128MiB",
             1L << 10,
             1L << 30,
-            "The size of a file of the shared log. Space is freed file by file, and a start after a crash replays the last file.");
+            "The size of a file of the shared log; at most a 64th of the disk. Space is freed file by file, and a start after a crash replays the last file.");
     public static final ConfigKey<Long> REWRITE_RATE = ConfigKey.bytes(
             "storage.rocksdb.rewrite-rate",
             "64MiB",
@@ -71,7 +71,11 @@ public record RocksSettings(
         return List.of(MEMORY, WRITE_BUFFERS, MAX_OPEN_FILES, MAX_WAL, MIN_BLOB, FILE_SIZE, REWRITE_RATE);
     }
 
-    /** @throws ConfigException when the settings do not fit each other */
+    /**
+     * Reads the settings.
+     *
+     * @throws ConfigException when the settings do not fit each other
+     */
     public static RocksSettings of(Settings settings) {
         RocksSettings all = new RocksSettings(
                 settings.get(MEMORY),

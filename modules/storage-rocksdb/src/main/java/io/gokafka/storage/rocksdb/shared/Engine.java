@@ -30,12 +30,14 @@ final class Engine implements AutoCloseable {
     /**
      * How the storage runs.
      *
+     * @param fileBytes the size of a complete file
      * @param writesThrough see {@link SharedLog.Options}
      * @param inBackground false for tests: checkpoints and indexing run on the callers' threads, and only {@link #reclaimer} frees space
      */
     record Options(
             StorageDirectory directory,
             RocksSettings settings,
+            long fileBytes,
             Clock clock,
             boolean writesThrough,
             boolean inBackground,
@@ -45,7 +47,7 @@ final class Engine implements AutoCloseable {
         }
 
         ReserveFile reserve() {
-            return ReserveFile.in(directory.path(), settings.fileSize());
+            return ReserveFile.in(directory.path(), fileBytes);
         }
     }
 
@@ -74,7 +76,7 @@ final class Engine implements AutoCloseable {
         this.health = health;
         this.logs = new Logs(replay);
         AtomicReference<Checkpoint> latest = new AtomicReference<>(logs.checkpoint(salt, first.number(), files));
-        SharedLog.Options how = new SharedLog.Options(salt, options.settings().fileSize(), options.writesThrough());
+        SharedLog.Options how = new SharedLog.Options(salt, options.fileBytes(), options.writesThrough());
         this.shared = new SharedLog(files.folder(), first, how, health, file -> {
             files.add(file);
             latest.set(logs.checkpoint(salt, file, files));
@@ -91,8 +93,7 @@ final class Engine implements AutoCloseable {
         this.writer = new LogWriter(shared, logs, places.recent(), checkpoints);
         FileRewriter rewriter =
                 new FileRewriter(places, logs, writer, salt, options.settings().rewriteRate());
-        this.reclaimer = new Reclaimer(
-                shared, rewriter, new RewritePolicy(options.settings().fileSize()), options.clock());
+        this.reclaimer = new Reclaimer(shared, rewriter, new RewritePolicy(options.fileBytes()), options.clock());
         this.schedule = new ReclaimSchedule(reclaimer, places, writer, checkpoints, options.reserve(), health);
     }
 

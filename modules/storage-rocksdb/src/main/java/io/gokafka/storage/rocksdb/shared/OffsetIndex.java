@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class OffsetIndex implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(OffsetIndex.class.getName());
 
-    /** A disk that damages each new database must not keep a look-up waiting for ever. */
-    private static final int MAX_REBUILDS_OF_A_CALL = 2;
+    /** A disk that damages each new database must not keep a look-up or a rebuild going for ever. */
+    private static final int MAX_REBUILDS = 2;
 
     private static final long HEALTH_CHECK_MILLIS = 100;
 
@@ -54,12 +54,13 @@ final class OffsetIndex implements AutoCloseable {
     private final Health health;
     private final Worker worker;
 
-    /** Guards the next three fields, and all changes of the database. Fair, so that a checkpoint gets in between two files of a rebuild. */
+    /** Guards the next four fields, and all changes of the database. Fair, so that a checkpoint gets in between two files of a rebuild. */
     private final ReentrantLock changing = new ReentrantLock(true);
 
     private final Deque<Integer> unindexed = new ArrayDeque<>();
     private int firstIncompleteFile;
     private long unflushedBytes;
+    private int rebuildsInARow;
     private volatile IndexDatabase database;
 
     /** Guards the changes of the next three fields. */
@@ -167,7 +168,7 @@ final class OffsetIndex implements AutoCloseable {
             try {
                 return NativeCalls.call(() -> read.apply(used));
             } catch (CorruptLogException e) {
-                if (rebuilds >= MAX_REBUILDS_OF_A_CALL) {
+                if (rebuilds >= MAX_REBUILDS) {
                     throw health.fail("the index was damaged again and again; check the disk", e);
                 }
                 markDamaged(seen, e);
@@ -300,6 +301,9 @@ final class OffsetIndex implements AutoCloseable {
     private boolean indexNextFile() {
         try {
             if (isDamaged) {
+                if (++rebuildsInARow > MAX_REBUILDS) {
+                    throw new IOException("the index was damaged again and again; check the disk");
+                }
                 database.close();
                 Disk.empty(options.directory());
                 database = openChecked();
@@ -328,6 +332,7 @@ final class OffsetIndex implements AutoCloseable {
         status.lock();
         try {
             isComplete = !isDamaged;
+            rebuildsInARow = isComplete ? 0 : rebuildsInARow;
             completed.signalAll();
             return isComplete;
         } finally {

@@ -50,7 +50,7 @@ record RewritePolicy(long fileBytes) {
         List<FileUsage> chosen = new ArrayList<>();
         long bytes = 0;
         for (FileUsage file : candidates) {
-            boolean isWanted = excess > 0
+            boolean isWanted = (excess > 0 && isWorthCopying(file))
                     || (mergesSmall && isSmall(file))
                     || (isMostlyDead(file) && !now.isBefore(file.since().plus(SETTLED)));
             if (isWanted
@@ -62,7 +62,12 @@ record RewritePolicy(long fileBytes) {
                 excess -= file.deadBytes();
             }
         }
-        return chosen;
+        return chosen.size() == 1 && !isWorthCopying(chosen.getFirst()) ? List.of() : chosen;
+    }
+
+    /** Without this limit, a nearly full disk could copy its one small file for ever. */
+    private static boolean isWorthCopying(FileUsage file) {
+        return file.deadBytes() > file.liveBytes() / WASTE_DIVISOR_WHEN_SHORT;
     }
 
     static boolean isMostlyDead(FileUsage file) {

@@ -58,7 +58,7 @@ public final class SharedInspection implements StorageInspection {
                 new ReadAhead(files.folder(), (file, ranges) -> PageCache.willNeed(file, ranges)));
     }
 
-    /** @throws CorruptLogException as {@link SharedStorage#open} */
+    /** Throws {@link CorruptLogException} where {@link SharedStorage#open} would. */
     public static StorageInspection open(Path path, RocksSettings settings) {
         StorageDirectory directory = new StorageDirectory(path);
         try {

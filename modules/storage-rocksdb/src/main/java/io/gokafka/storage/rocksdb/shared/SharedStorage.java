@@ -9,6 +9,9 @@ import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.support.OpenStores;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +25,9 @@ import java.util.function.Consumer;
  * <p>Safe for use by several threads.
  */
 public final class SharedStorage implements Storage {
+    private static final int FILES_OF_A_DISK = 64;
+    private static final long MIN_FILE_OF_A_SMALL_DISK = 1L << 20;
+
     private final Engine.Options options;
     private final List<Consumer<StorageException>> listeners = new CopyOnWriteArrayList<>();
     private final OpenStores<ReplicaStore> stores = new OpenStores<>();
@@ -43,13 +49,25 @@ public final class SharedStorage implements Storage {
      * @throws CorruptLogException when damage may have touched any log
      */
     public static Storage open(StorageContext context, RocksSettings settings, boolean writesThrough) {
+        StorageDirectory directory = new StorageDirectory(context.directory());
         return new SharedStorage(new Engine.Options(
-                new StorageDirectory(context.directory()),
+                directory,
                 settings,
+                fileBytes(context.directory(), settings),
                 context.clock(),
                 writesThrough,
                 true,
                 (file, ranges) -> PageCache.willNeed(file, ranges)));
+    }
+
+    /** A small disk gets small files. A rewrite needs room for a file's live bytes, and a full disk has only the broker's reserve. */
+    private static long fileBytes(Path directory, RocksSettings settings) {
+        try {
+            long ofDisk = Files.getFileStore(directory).getTotalSpace() / FILES_OF_A_DISK;
+            return Math.min(settings.fileSize(), Math.max(MIN_FILE_OF_A_SMALL_DISK, ofDisk));
+        } catch (IOException e) {
+            throw new StorageException("cannot find out the size of the disk of " + directory, e);
+        }
     }
 
     private void failed(StorageException why) {

@@ -192,5 +192,7 @@ class ReclaimTest {
         assertEquals(files.reversed(), policy.choose(files, _ -> true, 800, Instant.EPOCH));
         assertEquals(List.of(files.getLast()), policy.choose(files, _ -> true, 700, Instant.EPOCH));
         assertEquals(List.of(), policy.choose(files, _ -> true, 100, Instant.EPOCH));
+        List<FileUsage> withLiveFile = List.of(files.getFirst(), new FileUsage(-1, 40, 40, Instant.EPOCH));
+        assertEquals(List.of(), policy.choose(withLiveFile, _ -> true, 100, Instant.EPOCH));
     }
 }

@@ -50,8 +50,9 @@ final class SteppedProvider implements StorageProvider {
 
     static SharedStorage openStepped(StorageContext context, ReadAhead.Advice advice) {
         StorageDirectory directory = new StorageDirectory(context.directory());
-        return new SharedStorage(new Engine.Options(
-                directory, RocksSettings.of(context.settings()), context.clock(), false, false, advice));
+        RocksSettings settings = RocksSettings.of(context.settings());
+        return new SharedStorage(
+                new Engine.Options(directory, settings, settings.fileSize(), context.clock(), false, false, advice));
     }
 
     static void reclaim(SharedStorage storage) {
