@@ -10,12 +10,15 @@ import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 
 /**
  * The feature level for which an empty storage is created. The storage opens before the metadata, so the other brokers are asked. A format that the
@@ -40,10 +43,18 @@ record StorageLevel(MemberCalls calls, List<HostPort> joinAddresses, boolean hol
         }
     }
 
-    /** The level that the cluster uses, or reaches without an operator. Without an answer, this broker's setting decides. Pure. */
-    static int decide(List<Answer> answers, boolean holdsLevel) {
+    /**
+     * The level that the cluster uses, or reaches without an operator. A silent member may hold the level. Without any answer, this broker's setting
+     * decides. Pure.
+     *
+     * @param others how many other members are known
+     */
+    static int decide(List<Answer> answers, int others, boolean holdsLevel) {
         int used = answers.stream().mapToInt(Answer::used).max().orElse(0);
-        return holdsLevel || answers.stream().anyMatch(Answer::holds)
+        boolean mayBeHeld = holdsLevel
+                || answers.stream().anyMatch(Answer::holds)
+                || (!answers.isEmpty() && answers.size() < others);
+        return mayBeHeld
                 ? used
                 : Math.max(
                         used, answers.stream().mapToInt(Answer::known).reduce(FeatureLevel.NEWEST.number(), Math::min));
@@ -54,28 +65,33 @@ record StorageLevel(MemberCalls calls, List<HostPort> joinAddresses, boolean hol
         Identity identity = calls.own().identity();
         if (!identity.begun()) {
             // A broker that founds a cluster alone begins at the newest level, with or without the setting.
-            return decide(List.of(), holdsLevel && identity.peers().size() > 1);
+            return decide(List.of(), 0, holdsLevel && identity.peers().size() > 1);
         }
-        Map<BrokerId, HostPort> members = new HashMap<>(calls.own().progress().addresses());
-        members.remove(identity.broker());
-        List<CompletableFuture<Optional<Answer>>> asked = Stream.concat(
-                        members.values().stream(), joinAddresses.stream())
-                .distinct()
-                .map(address -> CompletableFuture.supplyAsync(() -> ask(address), Thread::startVirtualThread))
-                .toList();
-        return decide(asked.stream().flatMap(answer -> answer.join().stream()).toList(), holdsLevel);
+        Map<BrokerId, HostPort> known = new HashMap<>(calls.own().progress().addresses());
+        known.remove(identity.broker());
+        Set<HostPort> addresses = new HashSet<>(known.values());
+        addresses.addAll(joinAddresses);
+        Map<BrokerId, Answer> answers = ask(addresses);
+        answers.remove(identity.broker());
+        return decide(
+                List.copyOf(answers.values()),
+                Math.max(known.size(), identity.peers().size() - 1),
+                holdsLevel);
     }
 
-    private Optional<Answer> ask(HostPort address) {
-        try {
-            DescribeBroker.Result broker =
-                    ClusterJoin.submit(calls.connections(), address, new DescribeBroker(), TIMEOUT);
-            return broker.info().id().equals(calls.own().identity().broker())
-                    ? Optional.empty()
-                    : Optional.of(Answer.of(broker));
-        } catch (RequestException | InterruptedException e) {
-            LOG.log(Level.DEBUG, "{0} does not tell its feature level: {1}", address, e.getMessage());
-            return Optional.empty();
+    private Map<BrokerId, Answer> ask(Set<HostPort> addresses) {
+        Map<BrokerId, Answer> answers = new ConcurrentHashMap<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            addresses.forEach(address -> threads.execute(() -> {
+                try {
+                    DescribeBroker.Result broker =
+                            ClusterJoin.submit(calls.connections(), address, new DescribeBroker(), TIMEOUT);
+                    answers.put(broker.info().id(), Answer.of(broker));
+                } catch (RequestException | InterruptedException e) {
+                    LOG.log(Level.DEBUG, "{0} does not tell its feature level: {1}", address, e.getMessage());
+                }
+            }));
         }
+        return answers;
     }
 }

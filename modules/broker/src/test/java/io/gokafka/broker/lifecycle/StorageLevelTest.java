@@ -15,24 +15,30 @@ class StorageLevelTest {
 
     @Test
     void aLevelThatRisesByItselfCountsAsRisen() {
-        assertEquals(NEWEST, StorageLevel.decide(List.of(answer(11, NEWEST, false)), false));
+        assertEquals(NEWEST, StorageLevel.decide(List.of(answer(11, NEWEST, false)), 1, false));
     }
 
     @Test
     void anyHolderAndAnyEarlierVersionKeepTheLevel() {
-        assertEquals(11, StorageLevel.decide(List.of(answer(11, NEWEST, false)), true));
-        assertEquals(11, StorageLevel.decide(List.of(answer(11, NEWEST, false), answer(11, NEWEST, true)), false));
-        assertEquals(11, StorageLevel.decide(List.of(answer(11, NEWEST, false), answer(11, 11, false)), false));
+        assertEquals(11, StorageLevel.decide(List.of(answer(11, NEWEST, false)), 1, true));
+        assertEquals(11, StorageLevel.decide(List.of(answer(11, NEWEST, false), answer(11, NEWEST, true)), 1, false));
+        assertEquals(11, StorageLevel.decide(List.of(answer(11, NEWEST, false), answer(11, 11, false)), 1, false));
     }
 
     @Test
     void aLevelThatWasRaisedCountsAlthoughTheSettingHasStayed() {
-        assertEquals(NEWEST, StorageLevel.decide(List.of(answer(NEWEST, NEWEST, true)), true));
+        assertEquals(NEWEST, StorageLevel.decide(List.of(answer(NEWEST, NEWEST, true)), 1, true));
+    }
+
+    @Test
+    void aSilentMemberMayHoldTheLevel() {
+        assertEquals(11, StorageLevel.decide(List.of(answer(11, NEWEST, false)), 2, false));
+        assertEquals(NEWEST, StorageLevel.decide(List.of(answer(NEWEST, NEWEST, false)), 2, false));
     }
 
     @Test
     void withoutAnAnswerTheOwnSettingDecides() {
-        assertEquals(0, StorageLevel.decide(List.of(), true));
-        assertEquals(NEWEST, StorageLevel.decide(List.of(), false));
+        assertEquals(0, StorageLevel.decide(List.of(), 2, true));
+        assertEquals(NEWEST, StorageLevel.decide(List.of(), 2, false));
     }
 }

@@ -59,7 +59,7 @@ public record RocksSettings(
             "128MiB",
             1L << 10,
             1L << 30,
-            "The size of a file of the shared log; at most a 64th of the disk. Space is freed file by file, and a start after a crash replays the last file.");
+            "The size of a file of the shared log; at most a 128th of the disk. Space is freed file by file, and a start after a crash replays the last file.");
     public static final ConfigKey<Long> REWRITE_RATE = ConfigKey.bytes(
             "storage.rocksdb.rewrite-rate",
             "64MiB",

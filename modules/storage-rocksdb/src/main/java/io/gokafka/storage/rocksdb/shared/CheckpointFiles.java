@@ -64,6 +64,10 @@ record CheckpointFiles(Path directory) {
         if (whole.isEmpty() && !damage.isEmpty()) {
             throw new CorruptLogException("no copy of the checkpoint is whole: " + String.join("; ", damage));
         }
+        if (whole.stream().map(Checkpoint::salt).distinct().count() > 1) {
+            throw new StorageException(copies().getFirst() + " and " + copies().getLast()
+                    + " belong to different brokers: delete the one that was copied here");
+        }
         return whole.stream().max(Comparator.comparingInt(Checkpoint::file).thenComparing(copy -> !copy.isOfStop()));
     }
 

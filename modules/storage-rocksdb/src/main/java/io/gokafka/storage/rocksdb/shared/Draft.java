@@ -1,18 +1,25 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.support.RollRule;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The segment that a compaction writes. A crash or a {@link #close} before the log takes the segment leaves only dead bytes. For one thread. */
 final class Draft implements AutoCloseable {
+    /** Left free for the appends that go on meanwhile. */
+    private static final long HEADROOM = 2L * Run.MAX_BYTES;
+
+    private final LogFolder folder;
     private final OpenLog log;
     private ByteBuffer gathered = ByteBuffer.allocate(0);
     private Segment written;
     private Segment whole;
 
-    Draft(OpenLog log, long firstIndex, long baseOffset) {
+    Draft(LogFolder folder, OpenLog log, long firstIndex, long baseOffset) {
+        this.folder = folder;
         this.log = log;
         this.written = Segment.empty(log.writer().newNumber(), firstIndex, baseOffset);
         this.whole = written;
@@ -40,6 +47,7 @@ final class Draft implements AutoCloseable {
 
     private void write() {
         if (gathered.position() > 0) {
+            checkSpace(gathered.position());
             List<RecordBatch> batches = Run.batchesIn(gathered.flip());
             log.writer()
                     .appendDraft(new Run(
@@ -51,6 +59,19 @@ final class Draft implements AutoCloseable {
                             batches));
             written = whole;
             gathered.clear();
+        }
+    }
+
+    /** A write that finds the disk full fails all logs, so such a write is better not tried. */
+    private void checkSpace(long bytes) {
+        try {
+            long free = folder.freeBytes();
+            if (free < bytes + HEADROOM) {
+                throw new StorageException(
+                        "log " + log.id() + " cannot be compacted: the disk has only " + free + " free bytes");
+            }
+        } catch (IOException e) {
+            throw new StorageException("cannot find out how much of the disk of " + folder.path() + " is free", e);
         }
     }
 

@@ -93,8 +93,9 @@ final class Engine implements AutoCloseable {
         this.writer = new LogWriter(shared, logs, places.recent(), checkpoints);
         FileRewriter rewriter =
                 new FileRewriter(places, logs, writer, salt, options.settings().rewriteRate());
-        this.reclaimer = new Reclaimer(shared, rewriter, new RewritePolicy(options.fileBytes()), options.clock());
-        this.schedule = new ReclaimSchedule(reclaimer, places, writer, checkpoints, options.reserve(), health);
+        this.reclaimer = new Reclaimer(
+                shared, rewriter, new RewritePolicy(options.fileBytes()), options.reserve(), options.clock());
+        this.schedule = new ReclaimSchedule(reclaimer, places, writer, checkpoints, health);
     }
 
     /**
@@ -116,10 +117,7 @@ final class Engine implements AutoCloseable {
 
     private static Engine openWithReserve(Options options, Consumer<StorageException> onFailure) throws IOException {
         try {
-            if (Files.getFileStore(options.directory().path()).getUsableSpace()
-                    < options.reserve().size()) {
-                var _ = options.reserve().release();
-            }
+            options.reserve().makeRoom(0);
             return recover(options, new Health(onFailure));
         } catch (IOException | StorageException e) {
             if (Shortage.of(e).equals(Optional.of(Shortage.SPACE))
@@ -137,9 +135,11 @@ final class Engine implements AutoCloseable {
                 .read((_, how) -> LOG.log(Level.WARNING, "{0}; the other copy is used", how))
                 .orElse(null);
         Checkpoint checkpoint = stored == null ? directory.create() : stored;
-        Replay.Result replay = Replay.run(folder, checkpoint);
-        Disk.createDirectory(folder.path());
-        TailRepair.run(folder, replay);
+        Replay.Result replay;
+        do {
+            replay = Replay.run(folder, checkpoint);
+            Disk.createDirectory(folder.path());
+        } while (!TailRepair.run(folder, replay));
         Disk.createDirectory(directory.index());
 
         AppendedFile first = AppendedFile.create(folder, replay.nextFile());
@@ -148,7 +148,7 @@ final class Engine implements AutoCloseable {
             folder.sync();
             SharedFiles files = new SharedFiles(folder, options.settings(), checkpoint);
             OffsetIndex.Options how =
-                    new OffsetIndex.Options(directory.index(), options.settings(), checkpoint.salt(), true);
+                    new OffsetIndex.Options(directory.index(), options.settings(), checkpoint.salt(), false);
             OffsetIndex index =
                     OffsetIndex.open(how, files, health, options.executor("storage-index"), checkpoint.file());
             engine = new Engine(options, replay, health, files, index, first);

@@ -51,10 +51,13 @@ record FrameHeader(FrameType type, long log, int length, int checksum, long sync
 
     /** The header at a position of a buffer; empty when the bytes are not a header that was written at this place. */
     static Optional<FrameHeader> decode(ByteBuffer bytes, int at, long salt, long place) {
+        return decodeUnchecked(bytes, at).filter(_ -> bytes.getInt(at) == headerChecksum(bytes, at, salt, place));
+    }
+
+    /** What looks like a header of any storage. */
+    static Optional<FrameHeader> decodeUnchecked(ByteBuffer bytes, int at) {
         int magic = bytes.getInt(at + TYPE_AT);
-        if ((magic & ~TYPE_MASK) != MAGIC
-                || bytes.getInt(at + LENGTH_AT) < 0
-                || bytes.getInt(at) != headerChecksum(bytes, at, salt, place)) {
+        if ((magic & ~TYPE_MASK) != MAGIC || bytes.getInt(at + LENGTH_AT) < 0) {
             return Optional.empty();
         }
         return FrameType.of(magic & TYPE_MASK)

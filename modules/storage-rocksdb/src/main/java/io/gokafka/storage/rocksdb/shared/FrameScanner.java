@@ -67,6 +67,19 @@ final class FrameScanner implements AutoCloseable {
         return Optional.of(new Whole(Place.of(file, from), header, body));
     }
 
+    /** Whether the file begins with a whole frame of another salt, and has no frame of this salt. For a new scanner. */
+    boolean isForeign() throws IOException {
+        if (length < FrameHeader.SIZE || headerAt(0).isPresent()) {
+            return false;
+        }
+        FrameHeader first =
+                FrameHeader.decodeUnchecked(bytes(0, FrameHeader.SIZE), 0).orElse(null);
+        return first != null
+                && first.frameSize() <= length
+                && first.matches(bytes(FrameHeader.SIZE, first.length()))
+                && Place.file(skipToNextHeader().to()) != file;
+    }
+
     /** Whether the disk could not read a page from a place on. Such a page was taken for zeros. */
     boolean metUnreadable(long from) {
         return lastUnreadable >= Place.position(from);

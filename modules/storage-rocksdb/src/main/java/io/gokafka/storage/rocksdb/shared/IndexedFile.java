@@ -8,11 +8,14 @@ import java.util.Optional;
 /** All that the index learns of one complete file. */
 record IndexedFile(int file, long length, List<Chunk> chunks) {
     /**
-     * Reads a file. Damaged frames are left out, so reads of their entries report damage.
+     * What a scan has found.
      *
-     * @return empty when the file is missing, or the disk cannot read a part of the file
+     * @param isReadable false when the file is missing, or the disk could not read a part of the file
      */
-    static Optional<IndexedFile> scan(LogFolder folder, int file, long salt) throws IOException {
+    record Scan(IndexedFile found, boolean isReadable) {}
+
+    /** Reads a file. Damaged frames are left out, so reads of their entries report damage. */
+    static Scan scan(LogFolder folder, int file, long salt) throws IOException {
         long length = Disk.sizeOf(folder.file(file));
         RecentChunks chunks = new RecentChunks();
         try (FrameScanner scanner = new FrameScanner(folder, Place.startOf(file), salt)) {
@@ -22,9 +25,8 @@ record IndexedFile(int file, long length, List<Chunk> chunks) {
                     chunks.add(place, Run.decode(header.log(), body));
                 }
             }
-            return length < 0 || scanner.metUnreadable(0)
-                    ? Optional.empty()
-                    : Optional.of(new IndexedFile(file, length, chunks.ofFile(file)));
+            return new Scan(
+                    new IndexedFile(file, length, chunks.ofFile(file)), length >= 0 && !scanner.metUnreadable(0));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.gokafka.storage.rocksdb.shared;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -55,6 +56,26 @@ record LogFolder(Path path) {
             }
         }
         return numbers;
+    }
+
+    /** Where a file with unreadable parts goes in place of its deletion. */
+    Path kept(int file) {
+        return file(file).resolveSibling(file(file).getFileName() + "~damaged");
+    }
+
+    /** An empty file at {@link #kept} marks the file, durably. */
+    void keepWhenDeleted(int file) throws IOException {
+        Disk.create(kept(file)).close();
+        sync();
+    }
+
+    /** Nothing happens when the file is missing. */
+    void delete(int file) throws IOException {
+        if (Disk.sizeOf(kept(file)) >= 0 && Disk.sizeOf(file(file)) >= 0) {
+            Files.move(file(file), kept(file), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } else {
+            Files.deleteIfExists(file(file));
+        }
     }
 
     void deleteTemporaryFiles() throws IOException {

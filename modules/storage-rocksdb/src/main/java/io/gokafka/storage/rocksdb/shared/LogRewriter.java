@@ -5,9 +5,7 @@ import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryFilter;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
-import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.support.EntrySieve;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -41,26 +39,12 @@ record LogRewriter(OpenLog log, LogReader reader, LogFolder folder) {
         Part part = Part.of(layout, fromIndex, toIndex)
                 .orElseThrow(() -> new IllegalArgumentException("log " + log.id()
                         + " has no sealed segments from index " + fromIndex + " to index " + toIndex));
-        checkSpace(part);
         try (Draft draft = new Draft(
+                folder,
                 log,
                 fromIndex,
                 Math.max(layout.startOffset(), part.segments().getFirst().baseOffset()))) {
             return copy(part, layout, filter, draft) && replace(part, draft.finish());
-        }
-    }
-
-    /** A write that finds the disk full fails all logs, so such a write is better not tried. */
-    private void checkSpace(Part part) {
-        long needed = part.segments().stream().mapToLong(Segment::size).sum();
-        try {
-            long free = folder.freeBytes();
-            if (free < needed) {
-                throw new StorageException("log " + log.id() + " cannot be compacted: that may take " + needed
-                        + " bytes, and the disk has " + free);
-            }
-        } catch (IOException e) {
-            throw new StorageException("cannot find out how much of the disk of " + folder.path() + " is free", e);
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** Finds the logs with live bytes in an indexed file that is missing or cut. Nothing is stored, so a file that is put back heals its logs. */
+/** Finds the logs with live bytes in an indexed file that is missing or cut. Nothing is stored, so putting the file back heals the logs that the broker has not replaced meanwhile. */
 final class LostFiles {
     private LostFiles() {}
 

@@ -45,9 +45,9 @@ final class OffsetIndex implements AutoCloseable {
      * Where and how the index is kept.
      *
      * @param directory exists, on the default file system
-     * @param mergesTables false for a scratch copy
+     * @param isScratch whether this is an inspection's copy, beside files that must not change
      */
-    record Options(Path directory, RocksSettings settings, long salt, boolean mergesTables) {}
+    record Options(Path directory, RocksSettings settings, long salt, boolean isScratch) {}
 
     private final Options options;
     private final SharedFiles files;
@@ -111,7 +111,7 @@ final class OffsetIndex implements AutoCloseable {
     }
 
     private IndexDatabase openChecked() throws IOException {
-        IndexDatabase opened = IndexDatabase.open(options.directory(), options.settings(), options.mergesTables());
+        IndexDatabase opened = IndexDatabase.open(options.directory(), options.settings(), !options.isScratch());
         try {
             NavigableMap<Integer, Long> indexed = opened.files();
             if (!opened.claim(options.salt()) || indexed.ceilingKey(firstIncompleteFile) != null) {
@@ -166,7 +166,10 @@ final class OffsetIndex implements AutoCloseable {
             long seen = awaitComplete();
             IndexDatabase used = database;
             try {
-                return NativeCalls.call(() -> read.apply(used));
+                T result = NativeCalls.call(() -> read.apply(used));
+                if (generation == seen) { // else the answer may be that of a new, empty database
+                    return result;
+                }
             } catch (CorruptLogException e) {
                 if (rebuilds >= MAX_REBUILDS) {
                     throw health.fail("the index was damaged again and again; check the disk", e);
@@ -311,8 +314,7 @@ final class OffsetIndex implements AutoCloseable {
             }
             Integer file = unindexed.poll();
             if (file != null) {
-                Disk.uninterruptibly(() -> IndexedFile.scan(files.folder(), file, options.salt()))
-                        .ifPresentOrElse(this::put, () -> logUnreadable(file));
+                index(file);
             }
         } catch (IOException | CorruptLogException e) {
             throw health.fail("cannot index the shared log", e);
@@ -320,12 +322,29 @@ final class OffsetIndex implements AutoCloseable {
         return !unindexed.isEmpty() || !complete();
     }
 
-    /** Such a file is not indexed, so it is never deleted. */
-    private void logUnreadable(int file) {
-        LOG.log(
-                Level.ERROR,
-                "the disk cannot read {0}; its records count as damaged, and the next start tries again",
-                files.folder().file(file));
+    /** A read error may pass, so what the disk could not read is never deleted. A file of which nothing is readable stays unindexed. */
+    private void index(int file) throws IOException {
+        LogFolder folder = files.folder();
+        IndexedFile.Scan scan = Disk.uninterruptibly(() -> IndexedFile.scan(folder, file, options.salt()));
+        if (scan.isReadable()) {
+            put(scan.found());
+        } else if (scan.found().chunks().isEmpty()) {
+            LOG.log(
+                    Level.ERROR,
+                    "the disk cannot read {0}; its records count as damaged, and the next start tries again",
+                    folder.file(file));
+        } else {
+            if (!options.isScratch()) {
+                folder.keepWhenDeleted(file);
+                LOG.log(
+                        Level.ERROR,
+                        "the disk cannot read a part of {0}; the records there count as damaged. The file will be kept as {1}. If the error has passed, stop the broker and delete {2}",
+                        folder.file(file),
+                        folder.kept(file),
+                        options.directory());
+            }
+            put(scan.found());
+        }
     }
 
     private boolean complete() {

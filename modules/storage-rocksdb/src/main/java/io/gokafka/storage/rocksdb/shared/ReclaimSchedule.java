@@ -5,11 +5,12 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Runs the {@link Reclaimer} on a platform thread, when bytes may have died. Comparing files with logs takes at most a twentieth of that thread's time. */
+/** Runs the {@link Reclaimer} on a platform thread, when bytes may have died. The pause between two passes grows with the time that comparing files with logs takes. */
 final class ReclaimSchedule implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ReclaimSchedule.class.getName());
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(30);
     private static final int PAUSES_FOR_A_SURVEY = 20;
 
@@ -19,22 +20,14 @@ final class ReclaimSchedule implements AutoCloseable {
     private final Reclaimer reclaimer;
     private final Places places;
     private final Supplier<Progress> progress;
-    private final ReserveFile reserve;
     private final Health health;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("storage-reclaim").unstarted(this::run);
 
-    ReclaimSchedule(
-            Reclaimer reclaimer,
-            Places places,
-            LogWriter writer,
-            Checkpoints checkpoints,
-            ReserveFile reserve,
-            Health health) {
+    ReclaimSchedule(Reclaimer reclaimer, Places places, LogWriter writer, Checkpoints checkpoints, Health health) {
         this.reclaimer = reclaimer;
         this.places = places;
         this.progress = () -> new Progress(writer.releases(), checkpoints.doneBelow());
-        this.reserve = reserve;
         this.health = health;
     }
 
@@ -47,7 +40,8 @@ final class ReclaimSchedule implements AutoCloseable {
         long lastPass = System.nanoTime();
         try {
             while (health.isWorking()) {
-                Thread.sleep(PAUSE.plus(reclaimer.surveyTime().multipliedBy(PAUSES_FOR_A_SURVEY)));
+                Thread.sleep(Duration.ofNanos(Math.clamp(
+                        PAUSES_FOR_A_SURVEY * reclaimer.surveyTime().toNanos(), PAUSE.toNanos(), MAX_PAUSE.toNanos())));
                 Progress now = progress.get();
                 boolean isDue = !now.equals(seen)
                         || System.nanoTime() - lastPass > RETRY.toNanos() * (reclaimer.awaitsSettledFiles() ? 1 : 10);
@@ -67,11 +61,9 @@ final class ReclaimSchedule implements AutoCloseable {
     private boolean tryToFree(boolean isDue) throws InterruptedException {
         try {
             places.files().deleteRetired();
-            if (isDue) {
-                while (reclaimer.pass()) {
-                    Thread.sleep(reclaimer.surveyTime().multipliedBy(PAUSES_FOR_A_SURVEY));
-                }
-                reserve.restore();
+            boolean more = isDue;
+            while (more) {
+                more = reclaimer.pass();
             }
             return true;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {

@@ -19,21 +19,28 @@ import java.util.function.Supplier;
  * <p>For one thread.
  */
 final class Reclaimer {
+    /** Rewrites go on from one survey for this long, or for this many times the survey's duration. */
+    private static final Duration REWRITE_TIME = Duration.ofSeconds(5);
+
+    private static final int SURVEYS_OF_REWRITING = 20;
+
     private final SharedLog shared;
     private final Places places;
     private final Logs logs;
     private final LogWriter writer;
     private final FileRewriter rewriter;
     private final RewritePolicy policy;
+    private final ReserveFile reserve;
     private final Clock clock;
-    private Map<Integer, FileUsage> usage = Map.of();
+    private Map<Integer, FileUsage> usage = new TreeMap<>();
 
     /** Files with damaged live bytes. Such a file is tried again when more of it has died. */
     private final Set<FileUsage> stuck = new HashSet<>();
 
     private Duration surveyTime = Duration.ZERO;
 
-    Reclaimer(SharedLog shared, FileRewriter rewriter, RewritePolicy policy, Clock clock) {
+    Reclaimer(SharedLog shared, FileRewriter rewriter, RewritePolicy policy, ReserveFile reserve, Clock clock) {
+        this.reserve = reserve;
         this.shared = shared;
         this.places = rewriter.places();
         this.logs = rewriter.logs();
@@ -46,10 +53,10 @@ final class Reclaimer {
     /** Returns whether another pass may free more at once. */
     boolean pass() throws IOException, InterruptedException {
         places.files().deleteRetired();
-        long began = System.nanoTime();
         long generation = places.index().generation();
         // Files and segments are listed before the logs are asked. Else a new segment would look dead.
         Map<Integer, Long> lengths = places.index().read(IndexDatabase::files);
+        long began = System.nanoTime(); // the first read may have waited for a rebuild
         List<IndexKeys.SegmentKey> segments = places.index().read(IndexDatabase::segments);
         long end = shared.end();
         Liveness liveness = new Liveness(shared.betweenFrames(() -> Liveness.Owner.of(logs)));
@@ -61,13 +68,38 @@ final class Reclaimer {
                 .filter(file -> file.liveBytes() == 0)
                 .map(FileUsage::file)
                 .toList();
-        retire(generation, dead, List::of);
+        if (!dead.isEmpty()) {
+            reserve.makeRoom(0);
+            var _ = retire(generation, dead, List::of);
+        }
         List<IndexKeys.SegmentKey> deadSegments =
                 segments.stream().filter(segment -> !liveness.isLive(segment)).toList();
         if (!deadSegments.isEmpty()) {
             places.index().deleteSegments(deadSegments);
         }
-        return rewrite(generation, liveness) || rollIfMostlyDead(end, liveness);
+        if (rewriteForAWhile(generation, liveness) || rollIfMostlyDead(end, liveness)) {
+            return true;
+        }
+        reserve.resize(usage.values().stream().mapToLong(FileUsage::length).sum());
+        return false;
+    }
+
+    /** Returns whether anything was tried. */
+    private boolean rewriteForAWhile(long generation, Liveness liveness) throws IOException, InterruptedException {
+        long end = System.nanoTime() + Math.max(REWRITE_TIME.toNanos(), SURVEYS_OF_REWRITING * surveyTime.toNanos());
+        boolean tried = false;
+        for (List<FileUsage> chosen = choose(); !chosen.isEmpty(); chosen = choose()) {
+            tried = true;
+            if (!rewrite(chosen, generation, liveness) || System.nanoTime() - end > 0) {
+                break;
+            }
+        }
+        return tried;
+    }
+
+    private List<FileUsage> choose() throws IOException {
+        return policy.choose(
+                List.copyOf(usage.values()), file -> !stuck.contains(file), reserve.availableBytes(), clock.instant());
     }
 
     /** How long the last pass took to compare the files with the logs. */
@@ -77,8 +109,7 @@ final class Reclaimer {
 
     /** Whether a file will be rewritten if nothing changes for a while. */
     boolean awaitsSettledFiles() {
-        return usage.values().stream()
-                .anyMatch(file -> file.liveBytes() > 0 && RewritePolicy.isMostlyDead(file) && !stuck.contains(file));
+        return usage.values().stream().anyMatch(file -> RewritePolicy.isMostlyDead(file) && !stuck.contains(file));
     }
 
     private void survey(Map<Integer, Long> lengths, Liveness liveness) {
@@ -98,32 +129,32 @@ final class Reclaimer {
         stuck.removeIf(file -> !file.equals(now.get(file.file())));
     }
 
-    private boolean rewrite(long generation, Liveness liveness) throws IOException, InterruptedException {
-        List<FileUsage> needed =
-                usage.values().stream().filter(file -> file.liveBytes() > 0).toList();
-        List<FileUsage> chosen = policy.choose(
-                needed, file -> !stuck.contains(file), places.files().folder().freeBytes(), clock.instant());
-        if (chosen.isEmpty()) {
-            return false;
-        }
+    /** False when the index was replaced since the survey. */
+    private boolean rewrite(List<FileUsage> chosen, long generation, Liveness liveness)
+            throws IOException, InterruptedException {
+        reserve.makeRoom(chosen.stream().mapToLong(FileUsage::liveBytes).sum());
         try (MovedFile target = new MovedFile(places.files(), rewriter.salt())) {
             Set<Integer> emptied =
                     rewriter.copy(chosen.stream().map(FileUsage::file).toList(), liveness, target);
             chosen.stream().filter(file -> !emptied.contains(file.file())).forEach(stuck::add);
             shared.sync(); // the moved snapshots, and newer snapshots that have made a move needless
-            retire(generation, emptied, target::publish);
+            return emptied.isEmpty() || retire(generation, emptied, () -> counted(target.publish()));
         }
-        return true;
     }
 
-    private void retire(long generation, Collection<Integer> files, Supplier<List<IndexedFile>> publish)
+    private List<IndexedFile> counted(List<IndexedFile> moved) {
+        moved.forEach(file ->
+                usage.put(file.file(), new FileUsage(file.file(), file.length(), file.length(), clock.instant())));
+        return moved;
+    }
+
+    private boolean retire(long generation, Collection<Integer> files, Supplier<List<IndexedFile>> publish)
             throws IOException {
-        if (!files.isEmpty()) {
-            var _ = places.index()
-                    .replace(
-                            generation, files, publish, () -> places.recent().forgetBefore(Collections.max(files) + 1));
-            places.files().deleteRetired();
-        }
+        boolean retired = places.index()
+                .replace(generation, files, publish, () -> places.recent().forgetBefore(Collections.max(files) + 1));
+        files.forEach(usage::remove);
+        places.files().deleteRetired();
+        return retired;
     }
 
     private boolean rollIfMostlyDead(long end, Liveness liveness) {

@@ -1,6 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableSet;
@@ -54,6 +55,7 @@ final class Replay {
     }
 
     private Result run() throws IOException {
+        checkOwnFiles();
         if (!checkpoint.isOfStop()
                 && !files.contains(checkpoint.file())
                 && synced == Place.startOf(checkpoint.file())) {
@@ -65,6 +67,23 @@ final class Replay {
             end = replay(file);
         }
         return new Result(checkpoint, logs.all(), logs.nextNumber(), chunks, synced, end.getAsLong());
+    }
+
+    /** With another broker's checkpoint, each frame would look torn or dead, and would be deleted. One file that fits is proof enough. */
+    private void checkOwnFiles() throws IOException {
+        for (int file : files.descendingSet()) {
+            if (Disk.sizeOf(folder.file(file)) > 0) {
+                try (FrameScanner scanner = new FrameScanner(folder, Place.startOf(file), checkpoint.salt())) {
+                    if (scanner.isForeign()) {
+                        throw new StorageException("the checkpoint and " + folder.file(file)
+                                + " belong to different brokers: put back this broker's own files");
+                    }
+                    if (scanner.next().orElse(null) instanceof FrameScanner.Whole) {
+                        return;
+                    }
+                }
+            }
+        }
     }
 
     /** Returns the end of the shared log, if the shared log ends in this file. */

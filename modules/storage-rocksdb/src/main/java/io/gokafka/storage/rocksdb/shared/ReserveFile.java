@@ -5,18 +5,36 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Random;
 
-/** Holds some space back. Deleting a log takes a frame and a checkpoint, so a disk without any free space could never be freed. For one thread at a time. */
-record ReserveFile(Path path, long size) {
-    private static final long MAX_BYTES = 8L << 20;
-    private static final int PART_OF_A_FILE = 16;
+/**
+ * Holds some space back. Freeing space takes space first: for a checkpoint, for a flush of the index, and for the live bytes of a rewritten file. The
+ * reserve is a sixteenth of the shared files, and at most a little more than one file.
+ *
+ * <p>For one thread at a time.
+ */
+record ReserveFile(Path path, long fileBytes) {
+    private static final int PART = 16;
+    private static final int BLOCK = 256 << 10;
 
-    /** The reserve comes back when the disk has this many times its size. */
-    private static final int ROOM = 8;
+    /** The reserve grows while the disk has this many times the reserve's size. */
+    private static final int ROOM = 4;
 
     static ReserveFile in(Path directory, long fileBytes) {
-        return new ReserveFile(directory.resolve("reserve"), Math.min(MAX_BYTES, fileBytes / PART_OF_A_FILE));
+        return new ReserveFile(directory.resolve("reserve"), fileBytes);
+    }
+
+    /** The free bytes of the disk, and those of the reserve. */
+    long availableBytes() throws IOException {
+        return freeBytes() + Math.max(0, Disk.sizeOf(path));
+    }
+
+    /** Gives the reserve up, unless the disk has room for some bytes and for the bookkeeping. */
+    void makeRoom(long bytes) throws IOException {
+        if (freeBytes() < bytes + fileBytes / PART) {
+            var _ = release();
+        }
     }
 
     /** Returns whether there was a reserve. */
@@ -25,17 +43,27 @@ record ReserveFile(Path path, long size) {
     }
 
     /** The bytes are random, because a file system that compresses would hold no space back for zeros. */
-    void restore() throws IOException {
-        if (Disk.sizeOf(path) < size
-                && Files.getFileStore(path.resolveSibling(".")).getUsableSpace() >= ROOM * size) {
-            byte[] block = new byte[(int) Math.min(size, 256 << 10)];
+    void resize(long storedBytes) throws IOException {
+        long wanted = Math.min(storedBytes / PART, fileBytes + 2 * fileBytes / PART);
+        long size = Math.max(0, Disk.sizeOf(path));
+        if (size > 2 * wanted) {
+            var _ = release();
+            size = 0;
+        }
+        if (size < wanted && freeBytes() >= ROOM * wanted) {
+            byte[] block = new byte[BLOCK];
             Random random = new Random(size);
-            try (FileChannel channel = Disk.create(path)) {
-                for (long at = 0; at < size; at += block.length) {
+            try (FileChannel channel =
+                    size == 0 ? Disk.create(path) : FileChannel.open(path, StandardOpenOption.WRITE)) {
+                for (long at = size; at < wanted; at += BLOCK) {
                     random.nextBytes(block);
-                    Disk.write(channel, ByteBuffer.wrap(block), at);
+                    Disk.write(channel, ByteBuffer.wrap(block, 0, (int) Math.min(BLOCK, wanted - at)), at);
                 }
             }
         }
+    }
+
+    private long freeBytes() throws IOException {
+        return Files.getFileStore(path.resolveSibling(".")).getUsableSpace();
     }
 }

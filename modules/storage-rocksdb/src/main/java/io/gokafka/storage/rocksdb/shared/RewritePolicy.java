@@ -27,13 +27,14 @@ record RewritePolicy(long fileBytes) {
     /** The disk is nearly full when its free bytes are fewer than this part of the live bytes. */
     private static final int SHORT_DIVISOR = 5;
 
+    private static final int MARGIN_DIVISOR = 8;
     private static final int SMALL_FILE_DIVISOR = 8;
     private static final int MAX_SMALL_FILES = 16;
     private static final int MAX_FILES_OF_A_REWRITE = 256;
     private static final int ROLL_DIVISOR = 128;
 
     /**
-     * The files of the next rewrite: about one file's worth of live bytes, and at most half of the free space.
+     * The files of the next rewrite: about one file's worth of live bytes. One file may take most of the free space, and several files take at most half.
      *
      * @param files each has live bytes
      * @param canRewrite false for files that must stay
@@ -56,7 +57,7 @@ record RewritePolicy(long fileBytes) {
             if (isWanted
                     && bytes < fileBytes
                     && chosen.size() < MAX_FILES_OF_A_REWRITE
-                    && bytes + file.liveBytes() <= freeBytes / 2) {
+                    && bytes + file.liveBytes() <= freeBytes - freeBytes / (chosen.isEmpty() ? MARGIN_DIVISOR : 2)) {
                 chosen.add(file);
                 bytes += file.liveBytes();
                 excess -= file.deadBytes();

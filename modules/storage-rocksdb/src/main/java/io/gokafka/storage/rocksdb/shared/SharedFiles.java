@@ -8,7 +8,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -109,7 +108,7 @@ final class SharedFiles implements AutoCloseable {
         List<Integer> unused = unusedRetired();
         for (int file : unused) {
             channels.close(file);
-            Files.deleteIfExists(folder.file(file));
+            folder.delete(file);
             synchronized (this) {
                 retired.remove(file);
             }

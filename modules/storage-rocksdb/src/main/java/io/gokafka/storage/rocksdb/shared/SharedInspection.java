@@ -47,7 +47,7 @@ public final class SharedInspection implements StorageInspection {
         replay.logs().forEach(log -> logs.put(log.id(), log));
         SharedFiles files = new SharedFiles(directory.folder(), settings, replay.from());
         OffsetIndex.Options how =
-                new OffsetIndex.Options(scratch, settings, replay.from().salt(), false);
+                new OffsetIndex.Options(scratch, settings, replay.from().salt(), true);
         OffsetIndex index = OffsetIndex.open(
                 how, files, health, Runnable::run, replay.from().file());
         this.places = new Places(

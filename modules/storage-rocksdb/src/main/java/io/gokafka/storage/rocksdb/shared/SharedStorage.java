@@ -4,6 +4,7 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
@@ -12,23 +13,29 @@ import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
  * The logs of one broker in a shared log. A failed write fails all logs. If space, files or memory ran out, the next log that is opened or deleted starts
- * the storage anew, as after a crash. Logs that were open stay failed until they are closed and opened again.
+ * the storage anew, as after a crash. After a full disk, the storage also does that by itself. Logs that were open stay failed until they are closed and opened again.
  *
  * <p>Safe for use by several threads.
  */
 public final class SharedStorage implements Storage {
-    private static final int FILES_OF_A_DISK = 64;
+    private static final int FILES_OF_A_DISK = 128;
     private static final long MIN_FILE_OF_A_SMALL_DISK = 1L << 20;
 
+    private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
+
     private final Engine.Options options;
+    private final AtomicBoolean isRestartPlanned = new AtomicBoolean();
     private final List<Consumer<StorageException>> listeners = new CopyOnWriteArrayList<>();
     private final OpenStores<ReplicaStore> stores = new OpenStores<>();
     private final ReentrantLock restarting = new ReentrantLock();
@@ -72,6 +79,32 @@ public final class SharedStorage implements Storage {
 
     private void failed(StorageException why) {
         listeners.forEach(listener -> listener.accept(why));
+        if (options.inBackground()
+                && Shortage.of(why).equals(Optional.of(Shortage.SPACE))
+                && !isRestartPlanned.getAndSet(true)) {
+            Thread.ofVirtual().name("storage-restart").start(this::restartToFreeSpace);
+        }
+    }
+
+    /** The broker opens no log while the disk is full, and only a running storage deletes dead files. */
+    private void restartToFreeSpace() {
+        try {
+            do {
+                Thread.sleep(RESTART_PAUSE);
+            } while (!tryRestart());
+        } catch (InterruptedException _) {
+            // Nobody knows this thread.
+        }
+    }
+
+    private boolean tryRestart() {
+        isRestartPlanned.set(false);
+        try {
+            var _ = working();
+            return true;
+        } catch (StorageException e) {
+            return !Shortage.isCauseOf(e) || isRestartPlanned.getAndSet(true);
+        }
     }
 
     @Override

@@ -13,7 +13,11 @@ final class TailRepair {
 
     private TailRepair() {}
 
-    static void run(LogFolder folder, Replay.Result replay) throws IOException {
+    /**
+     * Returns whether the repaired end is still what the replay has found. After a failed sync, Linux may drop pages that the replay has read, and that
+     * the disk lacks. The shared log has to be replayed again then.
+     */
+    static boolean run(LogFolder folder, Replay.Result replay) throws IOException {
         int last = Place.file(replay.end());
         for (int file : folder.files().tailSet(Place.file(replay.synced()))) {
             if (file > last) {
@@ -26,6 +30,25 @@ final class TailRepair {
         }
         folder.deleteTemporaryFiles();
         folder.sync();
+        return Disk.uninterruptibly(() -> isWhole(folder, replay));
+    }
+
+    private static boolean isWhole(LogFolder folder, Replay.Result replay) throws IOException {
+        long place = replay.synced();
+        while (place < replay.end()) {
+            try (FrameScanner scanner =
+                    new FrameScanner(folder, place, replay.from().salt())) {
+                for (int file = Place.file(place); Place.file(place) == file && place < replay.end(); ) {
+                    if (!(scanner.next().orElse(null) instanceof FrameScanner.Whole frame)) {
+                        return false;
+                    }
+                    place = frame.header().type() == FrameType.END
+                            ? Place.startOf(file + 1)
+                            : place + frame.header().frameSize();
+                }
+            }
+        }
+        return true;
     }
 
     /**

@@ -26,7 +26,12 @@ final class Worker {
     /** The job runs once more after this call. */
     void request() {
         if (requests.getAndIncrement() == 0) {
-            executor.execute(this::serveRequests);
+            try {
+                executor.execute(this::serveRequests);
+            } catch (RuntimeException | Error noThread) {
+                requests.set(0); // the next request tries again
+                throw noThread;
+            }
         }
     }
 

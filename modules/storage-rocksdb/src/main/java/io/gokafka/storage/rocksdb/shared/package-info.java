@@ -8,7 +8,7 @@
  * log/N.moved                  live entries that were copied out of mostly dead files
  * index/                       RocksDB: where each entry of the complete files is
  * db                           a plain file, which keeps earlier versions from starting here
- * reserve                      space that a start frees on a full disk
+ * reserve                      space that is given up on a full disk
  * </pre>
  *
  * <p>Four rules carry the design:

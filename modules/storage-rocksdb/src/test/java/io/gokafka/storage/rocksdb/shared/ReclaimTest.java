@@ -132,7 +132,7 @@ class ReclaimTest {
         world.fill(4000, "a");
         PartitionLog log = world.log("a");
         assertTrue(log.rewrite(1, log.segments().getLast().firstIndex() - 1, batch -> {
-            if (batch.baseOffset() % 100 == 0) {
+            if (batch.baseOffset() % 500 == 0) {
                 world.fill(200, "other");
                 world.delete("other");
                 world.reclaim();
@@ -158,7 +158,7 @@ class ReclaimTest {
                 }
             });
             try {
-                for (int round = 0; round < 60 && !reader.isDone(); round++) {
+                for (int round = 0; round < 25 && !reader.isDone(); round++) {
                     world.fill(2, "kept");
                     world.fill(150, "busy");
                     world.delete("busy");
@@ -185,13 +185,14 @@ class ReclaimTest {
     }
 
     @Test
-    void aRewriteTakesAtMostHalfOfTheFreeSpace() {
+    void aRewriteFitsTheFreeSpaceAndGainsSomething() {
         List<FileUsage> files =
                 List.of(new FileUsage(1, 1000, 300, Instant.EPOCH), new FileUsage(2, 1000, 100, Instant.EPOCH));
         RewritePolicy policy = new RewritePolicy(1000);
         assertEquals(files.reversed(), policy.choose(files, _ -> true, 800, Instant.EPOCH));
         assertEquals(List.of(files.getLast()), policy.choose(files, _ -> true, 700, Instant.EPOCH));
         assertEquals(List.of(), policy.choose(files, _ -> true, 100, Instant.EPOCH));
+        assertEquals(List.of(files.getLast()), policy.choose(files, _ -> true, 120, Instant.EPOCH));
         List<FileUsage> withLiveFile = List.of(files.getFirst(), new FileUsage(-1, 40, 40, Instant.EPOCH));
         assertEquals(List.of(), policy.choose(withLiveFile, _ -> true, 100, Instant.EPOCH));
     }

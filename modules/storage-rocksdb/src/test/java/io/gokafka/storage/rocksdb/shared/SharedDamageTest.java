@@ -10,12 +10,14 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Finding;
+import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.Vote;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
@@ -132,7 +134,7 @@ class SharedDamageTest {
         assertTrue(world.folder().files().contains(Place.file(world.placeOf("c", 99))));
         world.storage().setAside(new LogId("c"));
         world.reclaim();
-        assertTrue(world.bytesOnDisk() < 1000);
+        assertEquals(1, world.folder().files().size());
         assertEquals(0, world.check("c"));
     }
 
@@ -245,6 +247,25 @@ class SharedDamageTest {
         world.startAgain();
         world.reclaim();
         assertEquals(100, world.check("a"));
+    }
+
+    @Test
+    void theCheckpointOfAnotherStorageIsRefusedAndDeletesNothing(@TempDir Path elsewhere) throws IOException {
+        world.close();
+        long bytes = world.bytesOnDisk();
+        for (int rounds : new int[] {1, 500}) {
+            try (World other = new World(elsewhere, "16KiB")) {
+                other.fill(rounds, "c");
+            }
+            for (Path copy : new CheckpointFiles(directory).copies()) {
+                Files.copy(elsewhere.resolve(copy.getFileName()), copy, StandardCopyOption.REPLACE_EXISTING);
+                StorageException refused = assertThrows(StorageException.class, world::startAgain);
+                assertTrue(
+                        String.valueOf(refused.getMessage()).contains("belong to different brokers"),
+                        refused.getMessage());
+                assertEquals(bytes, world.bytesOnDisk());
+            }
+        }
     }
 
     @Test

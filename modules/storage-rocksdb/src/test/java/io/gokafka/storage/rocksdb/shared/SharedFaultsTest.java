@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +13,7 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.faultydisk.Faults;
 import io.gokafka.faultydisk.FaultyDisk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -97,10 +99,21 @@ class SharedFaultsTest {
         Indexes.delete(new StorageDirectory(disk.root()).index());
         faults = Faults.whenReadFails();
         assertThrows(CorruptLogException.class, world::startAgain);
-        assertEquals(Optional.empty(), IndexedFile.scan(world.folder(), 1, 0));
+        assertFalse(IndexedFile.scan(world.folder(), 1, 0).isReadable());
         faults = Faults.NONE;
         world.startAgain();
         assertEquals(50, world.check("a"));
+    }
+
+    @Test
+    void aFileWithAnUnreadablePartIsKeptInPlaceOfItsDeletion() throws IOException {
+        byte[] first = Files.readAllBytes(world.folder().file(1));
+        world.folder().keepWhenDeleted(1);
+        world.delete("a");
+        world.delete("b");
+        world.reclaim();
+        assertFalse(world.folder().files().contains(1));
+        assertArrayEquals(first, Files.readAllBytes(world.folder().kept(1)));
     }
 
     @Test
