@@ -96,7 +96,7 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
                 "rocksdb",
                 "storage.rocksdb.memory=16MiB",
                 "storage.rocksdb.write-buffers=4MiB",
-                "storage.rocksdb.max-wal=1MiB",
+                "storage.rocksdb.max-wal=4MiB",
                 "storage.rocksdb.file-size=256KiB");
         String processors =
                 setup.processors() == Setup.OF_THE_MACHINE ? "" : " -XX:ActiveProcessorCount=" + setup.processors();

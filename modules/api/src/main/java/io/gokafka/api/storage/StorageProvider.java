@@ -37,14 +37,14 @@ public interface StorageProvider {
     }
 
     /**
-     * Whether a directory has an older format than an empty directory would get at a feature level. {@code gokafka storage convert} then copies the data
-     * to the newer format. Changes nothing.
+     * Whether a directory has another format than an empty directory would get at a feature level. {@code gokafka storage convert} then copies the data to
+     * the level's format. Changes nothing.
      *
      * <p>Optional: by default, a storage has one format.
      *
      * @throws StorageException when the directory cannot be read
      */
-    default boolean hasOlderFormat(StorageContext context, int featureLevel) {
+    default boolean needsConversion(StorageContext context, int featureLevel) {
         return false;
     }
 

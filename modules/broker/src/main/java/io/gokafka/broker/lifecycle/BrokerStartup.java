@@ -44,6 +44,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.OpenPorts;
+import io.gokafka.broker.state.FeatureLevel;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -145,6 +146,7 @@ public final class BrokerStartup {
                 new StorageRepair(directory, identity, Clock.systemUTC())
                         .open(folder -> plugins.storage()
                                 .open(new StorageContext(folder, plugins.settings(), Clock.systemUTC()), use)));
+        noteOlderFormat(directory);
         beginHistory(directory, identity, storage);
         Consensus consensus = parts.add("consensus", instances.watch(startConsensus(identity, security.ports())));
 
@@ -246,6 +248,17 @@ public final class BrokerStartup {
                         new StorageContext(folder, plugins.settings(), Clock.systemUTC()),
                         plugins.betweenBrokers().name())
                 : Map.of();
+    }
+
+    private void noteOlderFormat(DataDirectory directory) {
+        StorageContext context = new StorageContext(directory.storageFolder(), plugins.settings(), Clock.systemUTC());
+        if (plugins.storage().needsConversion(context, FeatureLevel.NEWEST.number())) {
+            LOG.log(
+                    Level.INFO,
+                    "{0} has the format of an earlier version. After the upgrade is finished, ''gokafka storage convert --to {1}'' gives it the newer format",
+                    context.directory(),
+                    plugins.storage().name());
+        }
     }
 
     /** Stores this start. A full disk must not keep the broker from starting, and the disk's probe tries again. */

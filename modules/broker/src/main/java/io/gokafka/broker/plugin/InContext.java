@@ -53,8 +53,8 @@ final class InContext {
         }
 
         @Override
-        public boolean hasOlderFormat(StorageContext context, int featureLevel) {
-            return withContextLoader(plugin, () -> plugin.hasOlderFormat(context, featureLevel));
+        public boolean needsConversion(StorageContext context, int featureLevel) {
+            return withContextLoader(plugin, () -> plugin.needsConversion(context, featureLevel));
         }
 
         @Override

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Takes all logs, votes and snapshots of a broker from one storage to another, or to a newer format of the same storage.
+ * Takes all logs, votes and snapshots of a broker from one storage to another, or to another format of the same storage.
  *
  * <p><b>What a kill leaves.</b> The new storage grows in a folder of its own, and nothing refers to it until all of it was closed,
  * opened again and compared with the old one, byte for byte. Then one atomic change of {@code broker.properties} makes it the

@@ -14,7 +14,6 @@ import io.gokafka.storage.rocksdb.shared.SharedInspection;
 import io.gokafka.storage.rocksdb.shared.SharedStorage;
 import io.gokafka.storage.rocksdb.shared.StorageDirectory;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +26,6 @@ import java.util.Optional;
  * <p><b>Durability and failure.</b> Opening makes durable what a crash has left. Damage that may have touched any log is a {@link CorruptLogException}.
  */
 public final class RocksStorageProvider implements StorageProvider {
-    private static final System.Logger LOG = System.getLogger(RocksStorageProvider.class.getName());
     private static final int SHARED_LOG_LEVEL = 13;
 
     private enum Layout {
@@ -66,21 +64,15 @@ public final class RocksStorageProvider implements StorageProvider {
             case DATABASE -> false;
             case SHARED_LOG -> true;
         };
-        if (!isShared) {
-            LOG.log(
-                    Level.INFO,
-                    "{0} has whole logs in a database. From feature level {1} on, ''gokafka storage convert --to rocksdb'' turns those logs into the faster shared log",
-                    context.directory(),
-                    SHARED_LOG_LEVEL);
-        }
         return isShared
                 ? SharedStorage.open(context, settings, !use.syncsAppends())
                 : LegacyLayout.open(context, settings);
     }
 
     @Override
-    public boolean hasOlderFormat(StorageContext context, int featureLevel) {
-        return featureLevel >= SHARED_LOG_LEVEL && layoutOf(context.directory()) == Layout.DATABASE;
+    public boolean needsConversion(StorageContext context, int featureLevel) {
+        return layoutOf(context.directory())
+                == (featureLevel >= SHARED_LOG_LEVEL ? Layout.DATABASE : Layout.SHARED_LOG);
     }
 
     @Override
@@ -90,9 +82,11 @@ public final class RocksStorageProvider implements StorageProvider {
         }
         RocksSettings settings = RocksSettings.of(context.settings());
         return Optional.of(
-                layoutOf(context.directory()) == Layout.SHARED_LOG
-                        ? SharedInspection.open(context.directory(), settings)
-                        : LegacyLayout.inspect(context, settings));
+                switch (layoutOf(context.directory())) {
+                    case NONE -> throw new StorageException("there are no logs in " + context.directory());
+                    case DATABASE -> LegacyLayout.inspect(context, settings);
+                    case SHARED_LOG -> SharedInspection.open(context.directory(), settings);
+                });
     }
 
     private static Layout layoutOf(Path directory) {

@@ -57,14 +57,15 @@ class LayoutTest {
                     List.of("db", "synced"),
                     files.map(file -> file.getFileName().toString()).sorted().toList());
         }
-        assertFalse(provider.hasOlderFormat(context(), 12));
-        assertTrue(provider.hasOlderFormat(context(), 13));
+        assertFalse(provider.needsConversion(context(), 12));
+        assertTrue(provider.needsConversion(context(), 13));
     }
 
     @Test
     void aSharedLogStaysOneAndIsRefusedByTheCodeOfEarlierVersions() {
         assertEquals(1, appendAt(13));
-        assertFalse(provider.hasOlderFormat(context(), 13));
+        assertFalse(provider.needsConversion(context(), 13));
+        assertTrue(provider.needsConversion(context(), 11));
         StorageException refused = assertThrows(
                 StorageException.class, () -> LegacyLayout.open(context(), RocksSettings.of(Settings.defaults())));
         assertFalse(refused instanceof CorruptLogException, "damage would be set aside");

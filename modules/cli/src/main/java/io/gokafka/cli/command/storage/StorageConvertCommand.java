@@ -24,7 +24,7 @@ import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a stopped broker's data to another storage plugin, or to the newest format of its own plugin. */
+/** Converts a stopped broker's data to another storage plugin, or to the format of the cluster's feature level. */
 public final class StorageConvertCommand implements Command {
     @Parameter(
             names = "--from",
@@ -81,21 +81,24 @@ public final class StorageConvertCommand implements Command {
         }
     }
 
-    /** For data that is the target's already. Empty when the data has an older format than the cluster's feature level allows. */
+    /** For data that is the target's already. Empty when the data's format is not that of the cluster's feature level. */
     private Optional<String> whyNeedless(Invocation invocation, StoppedBroker broker, StorageProvider provider) {
         StorageContext context =
                 new StorageContext(broker.storageFolder(), storage.settings(invocation, provider), Clock.systemUTC());
-        if (!provider.hasOlderFormat(context, Integer.MAX_VALUE)) {
-            return Optional.of(
-                    "the data of broker '" + broker.id() + "' is that of storage=" + provider.name() + " already");
+        String already = "the data of broker '" + broker.id() + "' is that of storage=" + provider.name() + " already";
+        boolean isOutdated = provider.needsConversion(context, Integer.MAX_VALUE);
+        if (!isOutdated && !provider.needsConversion(context, 0)) {
+            return Optional.of(already);
         }
         int level = StoredLevel.read(provider, context);
-        return provider.hasOlderFormat(context, level)
-                ? Optional.empty()
-                : Optional.of(
-                        "the data of broker '" + broker.id() + "' is that of storage=" + provider.name()
-                                + " already, in the format of feature level " + level
-                                + ". For the newer format, finish the upgrade, let this broker run at the new level, and convert again");
+        if (provider.needsConversion(context, level)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isOutdated
+                        ? already + ", in the format of feature level " + level
+                                + ". For the newer format, finish the upgrade, let this broker run at the new level, and convert again"
+                        : already);
     }
 
     private String convert(
@@ -110,8 +113,7 @@ public final class StorageConvertCommand implements Command {
         Conversion.Result result = new Conversion(broker, fromProvider, toProvider, settings, config, listener).run();
         return "converted " + Amounts.plural(result.logs(), "log") + ", " + Amounts.bytes(result.bytes())
                 + (fromProvider.name().equals(toProvider.name())
-                        ? ", to the newest format of " + toProvider.name()
-                                + ", and compared them\nnow start the broker\n"
+                        ? ", to the format of the cluster's feature level, and compared them\nnow start the broker\n"
                         : ", from " + fromProvider.name() + " to " + toProvider.name()
                                 + ", and compared them\nnow set storage=" + toProvider.name()
                                 + " in the broker's configuration, and start it\n")

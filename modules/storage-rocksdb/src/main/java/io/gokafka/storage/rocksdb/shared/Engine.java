@@ -132,7 +132,7 @@ final class Engine implements AutoCloseable {
         StorageDirectory directory = options.directory();
         LogFolder folder = directory.folder();
         Checkpoint stored = directory
-                .read((_, how) -> LOG.log(Level.WARNING, "{0}; the other copy is used", how))
+                .read((_, how) -> LOG.log(Level.WARNING, "a copy of the checkpoint is damaged: {0}", how))
                 .orElse(null);
         Checkpoint checkpoint = stored == null ? directory.create() : stored;
         Replay.Result replay;

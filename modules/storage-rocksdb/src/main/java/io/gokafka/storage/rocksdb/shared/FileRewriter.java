@@ -26,7 +26,7 @@ record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long 
     private record LiveChunk(int file, ChunkSummary summary) {}
 
     /** Returns the files of which everything live has another copy. A file with damaged live bytes is not among them. */
-    Set<Integer> copy(List<Integer> files, Liveness liveness, MovedFile target)
+    Set<Integer> copy(List<Integer> files, Liveness liveness, MovedFile target, Disk.Operation<?> betweenChunks)
             throws IOException, InterruptedException {
         Set<Integer> emptied = new HashSet<>(files);
         long began = System.nanoTime();
@@ -40,6 +40,7 @@ record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long 
                 }
                 bytes += chunk.summary().storedBytes();
                 pause(began + (long) (bytes * 1e9 / bytesPerSecond) - System.nanoTime());
+                var _ = betweenChunks.run();
             }
         }
         target.sync();

@@ -86,7 +86,10 @@ final class LogVerification {
 
     private Optional<String> flaw(EntryPosition entry, ByteBuffer bytes) {
         try {
-            RecordBatch batch = RecordBatch.verified(bytes);
+            RecordBatch batch = RecordBatch.at(bytes);
+            if (!batch.crcMatches()) {
+                return Optional.of("the batch has a wrong checksum");
+            }
             EntryPosition found = new EntryPosition(
                     entry.index(),
                     batch.leaderEpoch(),

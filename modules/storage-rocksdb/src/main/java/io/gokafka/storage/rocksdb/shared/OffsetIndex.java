@@ -126,7 +126,7 @@ final class OffsetIndex implements AutoCloseable {
             opened.close();
             throw e;
         }
-        if (unindexed.size() > FEW_FILES) {
+        if (unindexed.size() > FEW_FILES && !options.isScratch()) {
             LOG.log(
                     Level.WARNING,
                     "the index in {0} lacks {1} files; reads of older records wait until those files are indexed",
@@ -138,6 +138,9 @@ final class OffsetIndex implements AutoCloseable {
 
     private void logDamage(CorruptLogException damage) {
         firstDamage.compareAndSet(null, damage.getMessage());
+        if (options.isScratch()) {
+            return;
+        }
         LOG.log(
                 Level.WARNING,
                 "the index in {0} is damaged, and is rebuilt from the shared log; no record is lost: {1}",

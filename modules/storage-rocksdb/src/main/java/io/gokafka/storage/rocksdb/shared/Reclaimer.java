@@ -1,6 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -19,6 +20,8 @@ import java.util.function.Supplier;
  * <p>For one thread.
  */
 final class Reclaimer {
+    private static final System.Logger LOG = System.getLogger(Reclaimer.class.getName());
+
     /** Rewrites go on from one survey for this long, or for this many times the survey's duration. */
     private static final Duration REWRITE_TIME = Duration.ofSeconds(5);
 
@@ -38,6 +41,8 @@ final class Reclaimer {
     private final Set<FileUsage> stuck = new HashSet<>();
 
     private Duration surveyTime = Duration.ZERO;
+    private long surveyedAt;
+    private boolean lacksRoom;
 
     Reclaimer(SharedLog shared, FileRewriter rewriter, RewritePolicy policy, ReserveFile reserve, Clock clock) {
         this.reserve = reserve;
@@ -53,25 +58,12 @@ final class Reclaimer {
     /** Returns whether another pass may free more at once. */
     boolean pass() throws IOException, InterruptedException {
         places.files().deleteRetired();
+        places.files().closeVanished();
         long generation = places.index().generation();
-        // Files and segments are listed before the logs are asked. Else a new segment would look dead.
-        Map<Integer, Long> lengths = places.index().read(IndexDatabase::files);
-        long began = System.nanoTime(); // the first read may have waited for a rebuild
+        // Segments are listed before the logs are asked. Else a new segment would look dead.
         List<IndexKeys.SegmentKey> segments = places.index().read(IndexDatabase::segments);
         long end = shared.end();
-        Liveness liveness = new Liveness(shared.betweenFrames(() -> Liveness.Owner.of(logs)));
-        survey(lengths, liveness);
-        surveyTime = Duration.ofNanos(System.nanoTime() - began);
-
-        shared.sync(); // what has made bytes dead must not come undone
-        List<Integer> dead = usage.values().stream()
-                .filter(file -> file.liveBytes() == 0)
-                .map(FileUsage::file)
-                .toList();
-        if (!dead.isEmpty()) {
-            reserve.makeRoom(0);
-            var _ = retire(generation, dead, List::of);
-        }
+        Liveness liveness = deleteDeadFiles(List.of());
         List<IndexKeys.SegmentKey> deadSegments =
                 segments.stream().filter(segment -> !liveness.isLive(segment)).toList();
         if (!deadSegments.isEmpty()) {
@@ -84,9 +76,44 @@ final class Reclaimer {
         return false;
     }
 
+    /** Compares all files with the logs, and returns by what. What has made bytes dead is durable then. */
+    private Liveness deleteDeadFiles(List<Integer> beingRewritten) throws IOException {
+        long generation = places.index().generation();
+        Map<Integer, Long> lengths = places.index().read(IndexDatabase::files); // before the logs are asked, too
+        long began = System.nanoTime();
+        Liveness liveness = new Liveness(shared.betweenFrames(() -> Liveness.Owner.of(logs)));
+        survey(lengths, liveness);
+        surveyedAt = System.nanoTime();
+        surveyTime = Duration.ofNanos(surveyedAt - began);
+
+        shared.sync();
+        List<Integer> dead = usage.values().stream()
+                .filter(file -> file.liveBytes() == 0 && !beingRewritten.contains(file.file()))
+                .map(FileUsage::file)
+                .toList();
+        if (!dead.isEmpty()) {
+            reserve.makeRoom(0);
+            var _ = retire(generation, dead, List::of);
+        }
+        return liveness;
+    }
+
+    private long nanosOfRewriting() {
+        return Math.max(REWRITE_TIME.toNanos(), SURVEYS_OF_REWRITING * surveyTime.toNanos());
+    }
+
+    /** A slow rewrite must not hold up the files that need no rewrite. */
+    private boolean deleteDeadFilesIfDue(List<Integer> beingRewritten) throws IOException {
+        boolean isDue = System.nanoTime() - surveyedAt > nanosOfRewriting();
+        if (isDue) {
+            var _ = deleteDeadFiles(beingRewritten);
+        }
+        return isDue;
+    }
+
     /** Returns whether anything was tried. */
     private boolean rewriteForAWhile(long generation, Liveness liveness) throws IOException, InterruptedException {
-        long end = System.nanoTime() + Math.max(REWRITE_TIME.toNanos(), SURVEYS_OF_REWRITING * surveyTime.toNanos());
+        long end = System.nanoTime() + nanosOfRewriting();
         boolean tried = false;
         for (List<FileUsage> chosen = choose(); !chosen.isEmpty(); chosen = choose()) {
             tried = true;
@@ -98,8 +125,22 @@ final class Reclaimer {
     }
 
     private List<FileUsage> choose() throws IOException {
-        return policy.choose(
-                List.copyOf(usage.values()), file -> !stuck.contains(file), reserve.availableBytes(), clock.instant());
+        List<FileUsage> files = List.copyOf(usage.values());
+        long available = reserve.availableBytes();
+        List<FileUsage> chosen = policy.choose(files, file -> !stuck.contains(file), available, clock.instant());
+        List<FileUsage> tooLarge = chosen.isEmpty()
+                ? policy.choose(files, file -> !stuck.contains(file), Long.MAX_VALUE, clock.instant())
+                : List.of();
+        if (!tooLarge.isEmpty() && !lacksRoom) {
+            LOG.log(
+                    Level.WARNING,
+                    "the space of deleted records cannot be freed: the live records of {0} take {1} bytes, and the disk has room for {2}. Free that much on the disk",
+                    places.files().folder().file(tooLarge.getFirst().file()),
+                    tooLarge.getFirst().liveBytes(),
+                    available);
+        }
+        lacksRoom = !tooLarge.isEmpty();
+        return chosen;
     }
 
     /** How long the last pass took to compare the files with the logs. */
@@ -134,8 +175,8 @@ final class Reclaimer {
             throws IOException, InterruptedException {
         reserve.makeRoom(chosen.stream().mapToLong(FileUsage::liveBytes).sum());
         try (MovedFile target = new MovedFile(places.files(), rewriter.salt())) {
-            Set<Integer> emptied =
-                    rewriter.copy(chosen.stream().map(FileUsage::file).toList(), liveness, target);
+            List<Integer> files = chosen.stream().map(FileUsage::file).toList();
+            Set<Integer> emptied = rewriter.copy(files, liveness, target, () -> deleteDeadFilesIfDue(files));
             chosen.stream().filter(file -> !emptied.contains(file.file())).forEach(stuck::add);
             shared.sync(); // the moved snapshots, and newer snapshots that have made a move needless
             return emptied.isEmpty() || retire(generation, emptied, () -> counted(target.publish()));

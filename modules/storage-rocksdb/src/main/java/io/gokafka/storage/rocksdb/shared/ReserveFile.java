@@ -10,12 +10,13 @@ import java.util.Random;
 
 /**
  * Holds some space back. Freeing space takes space first: for a checkpoint, for a flush of the index, and for the live bytes of a rewritten file. The
- * reserve is a sixteenth of the shared files, and at most a little more than one file.
+ * reserve is 2 MiB and a sixteenth of the shared files, and at most a little more than one file.
  *
  * <p>For one thread at a time.
  */
 record ReserveFile(Path path, long fileBytes) {
     private static final int PART = 16;
+    private static final long MIN_BYTES = 2L << 20;
     private static final int BLOCK = 256 << 10;
 
     /** The reserve grows while the disk has this many times the reserve's size. */
@@ -32,7 +33,7 @@ record ReserveFile(Path path, long fileBytes) {
 
     /** Gives the reserve up, unless the disk has room for some bytes and for the bookkeeping. */
     void makeRoom(long bytes) throws IOException {
-        if (freeBytes() < bytes + fileBytes / PART) {
+        if (freeBytes() < bytes + minBytes() / 2) {
             var _ = release();
         }
     }
@@ -44,7 +45,7 @@ record ReserveFile(Path path, long fileBytes) {
 
     /** The bytes are random, because a file system that compresses would hold no space back for zeros. */
     void resize(long storedBytes) throws IOException {
-        long wanted = Math.min(storedBytes / PART, fileBytes + 2 * fileBytes / PART);
+        long wanted = minBytes() + Math.min(storedBytes / PART, fileBytes + 2 * fileBytes / PART);
         long size = Math.max(0, Disk.sizeOf(path));
         if (size > 2 * wanted) {
             var _ = release();
@@ -61,6 +62,11 @@ record ReserveFile(Path path, long fileBytes) {
                 }
             }
         }
+    }
+
+    /** Enough for a start and for some changes of the metadata. */
+    private long minBytes() {
+        return Math.min(MIN_BYTES, 2 * fileBytes);
     }
 
     private long freeBytes() throws IOException {

@@ -118,6 +118,13 @@ final class SharedFiles implements AutoCloseable {
         }
     }
 
+    /** An open channel would hide from readers, and from the scrub, that somebody has deleted the file. */
+    void closeVanished() throws IOException {
+        NavigableSet<Integer> vanished = all();
+        vanished.removeAll(folder.files());
+        vanished.forEach(channels::close);
+    }
+
     private synchronized List<Integer> unusedRetired() {
         return retired.stream().filter(file -> !pins.containsKey(file)).toList();
     }

@@ -160,9 +160,7 @@ public final class SharedInspection implements StorageInspection {
         Path last = directory.folder().file(Place.file(replay.end()));
         if (replay.end() > Place.startOf(replay.from().file())) {
             listener.found(Finding.crash(
-                            last,
-                            "the broker did not stop in good order; the next start replays the shared log up to here")
-                    .at(Place.position(replay.end())));
+                    last, "the broker did not stop in good order; the next start replays the end of the shared log"));
         }
     }
 
