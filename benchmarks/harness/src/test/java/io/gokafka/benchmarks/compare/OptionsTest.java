@@ -30,7 +30,10 @@ final class OptionsTest {
                 parsed("--only", "acks=all, 100 B, 1 p").cases().stream()
                         .map(Case::title)
                         .toList());
-        assertEquals(Cases.all().size(), parsed().cases().size());
+        assertEquals(
+                Cases.all().size() - StorageCase.values().length,
+                parsed().cases().size());
+        assertEquals(List.of(StorageCase.values()), parsed("--only", "^storage").cases());
     }
 
     @Test
@@ -44,7 +47,7 @@ final class OptionsTest {
     void whatIsWrongIsSaid() {
         ParameterException refused = assertThrows(ParameterException.class, () -> parsed("--contenders", "pulsar"));
         assertEquals(
-                "--contenders are kafka, kafka-synced, gokafka, gokafka-jgroups-raft, not pulsar",
+                "--contenders are kafka, kafka-synced, gokafka, gokafka-rocksdb, gokafka-jgroups-raft, not pulsar",
                 refused.getMessage());
         assertThrows(ParameterException.class, () -> parsed("--rounds", "0"));
         assertThrows(ParameterException.class, () -> parsed("--only", "("));

@@ -247,7 +247,8 @@ final class SharedLog implements AutoCloseable {
     private void writeBuffer() throws IOException {
         if (buffer.position() > 0) {
             active.write(buffer.flip(), Place.position(written));
-            written += buffer.limit();
+            long upTo = written + buffer.limit();
+            written = upTo;
             buffer.clear();
         }
     }

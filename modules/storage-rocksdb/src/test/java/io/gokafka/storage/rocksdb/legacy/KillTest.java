@@ -5,8 +5,10 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import io.gokafka.tck.storage.KillContract;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** A process that writes is killed, again and again, with so short a write-ahead log that there are many. */
+@Tag("ci")
 class KillTest extends KillContract {
     @Override
     protected StorageProvider provider() {

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that compacts is killed, again and again: each part is as before or as after. */
+@Tag("ci")
 class RewriteKillTest {
     private static final int LIVES = Integer.getInteger("kill.lives", 6);
 

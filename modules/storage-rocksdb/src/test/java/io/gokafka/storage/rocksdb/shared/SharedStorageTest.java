@@ -5,8 +5,10 @@ import io.gokafka.storage.rocksdb.RocksStorageProvider;
 import io.gokafka.tck.storage.StorageContract;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, as a broker has the storage: nearly all entries are in the last file. */
+@Tag("ci")
 class SharedStorageTest extends StorageContract {
     @Override
     protected StorageProvider provider() {
