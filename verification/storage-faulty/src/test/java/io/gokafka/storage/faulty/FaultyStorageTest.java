@@ -36,13 +36,12 @@ class FaultyStorageTest extends StorageContract {
                 "16"));
     }
 
-    /** The file storage's settings count too, by their own names: that a broker is tested with the same ones. */
+    /** The inner storages' settings count too, by their own names: that a broker is tested with the same ones. */
     @Test
     @Override
     public void nameIsLowerCaseAndSettingsBeginWithIt() {
         assertEquals("faulty", provider().name());
         assertTrue(provider().settings().stream()
-                .allMatch(key ->
-                        key.name().startsWith("storage.faulty.") || key.name().startsWith("storage.file.")));
+                .allMatch(key -> key.name().matches("storage\\.(faulty|file|rocksdb)\\..*")));
     }
 }

@@ -64,7 +64,7 @@ final class ExtentSlice implements LogSlice {
                 break;
             }
         }
-        return at - from;
+        return (long) at - from;
     }
 
     private boolean isLarge(int extent) {
