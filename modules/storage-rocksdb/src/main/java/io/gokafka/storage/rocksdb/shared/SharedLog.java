@@ -22,8 +22,8 @@ final class SharedLog implements AutoCloseable {
     /** Bounds the memory for the index of a file with tiny batches, and for its {@link FrameList}. */
     private static final int MAX_ROWS_OF_FILE = 200_000;
 
-    /** Up to this size of a sync, writing zeros ahead halves the sync's time, and costs few more bytes than the metadata that it saves. */
-    private static final int SMALL_SYNC_BYTES = 8 << 10;
+    /** Up to this size of a sync, which holds a default batch of a producer, writing zeros ahead is worth its bytes. */
+    private static final int SMALL_SYNC_BYTES = 16 << 10;
 
     /** Runs under the lock of appends. */
     interface RollListener {
