@@ -47,7 +47,7 @@ record CheckpointFiles(Path directory) {
     /**
      * The newest copy that is whole; empty when no copy exists.
      *
-     * @param onDamage is told of each damaged copy
+     * @param onDamage is called for each damaged copy
      * @throws CorruptLogException when copies exist, and all are damaged
      */
     Optional<Checkpoint> read(BiConsumer<Path, String> onDamage) throws IOException {

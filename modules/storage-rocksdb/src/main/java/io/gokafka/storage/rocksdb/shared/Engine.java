@@ -101,7 +101,7 @@ final class Engine implements AutoCloseable {
     /**
      * Replays the end of the shared log, makes that end durable, and goes on in a new file.
      *
-     * @param onFailure is told once when a write or a sync has failed, and with it all logs
+     * @param onFailure is called once when a failed write or sync has failed all logs
      * @throws CorruptLogException when damage may have touched any log; nothing is changed then
      */
     static Engine open(Options options, Consumer<StorageException> onFailure) {

@@ -16,7 +16,7 @@ final class ExtentSlice implements LogSlice {
     private static final int MIN_TRANSFER_BYTES = 8 << 10;
     private static final int GATHER_BYTES = 64 << 10;
 
-    /** Copying so many bytes in vain is cheaper than another system call. */
+    /** Copying a gap of this size is cheaper than another system call. */
     private static final int MAX_GAP = 2 << 10;
 
     private final SharedFiles files;

@@ -27,7 +27,7 @@ final class ReadAhead implements AutoCloseable {
     private static final int MAX_BYTES_AHEAD = 8 << 20;
     private static final int MAX_WAITING = 256;
 
-    /** Reading so many bytes in vain is cheaper than another request to the disk. */
+    /** Reading a gap of this size is cheaper than another request to the disk. */
     private static final int MAX_GAP = 16 << 10;
 
     /** Linux reads no more for one piece of advice than a device's read-ahead, which is 128 KiB by default. */

@@ -76,7 +76,7 @@ final class Reclaimer {
         return false;
     }
 
-    /** Compares all files with the logs, and returns by what. What has made bytes dead is durable then. */
+    /** Deletes the files without live bytes. Returns the liveness that decided, whose frames are durable. */
     private Liveness deleteDeadFiles(List<Integer> beingRewritten) throws IOException {
         long generation = places.index().generation();
         Map<Integer, Long> lengths = places.index().read(IndexDatabase::files); // before the logs are asked, too

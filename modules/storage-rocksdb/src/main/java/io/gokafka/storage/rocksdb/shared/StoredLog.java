@@ -21,7 +21,7 @@ final class StoredLog {
      */
     record View(LogImage image, LogBounds bounds, long truncations, long place) {}
 
-    /** Held by whoever makes a new layout or snapshot from the present one. */
+    /** Held while a thread replaces the layout, the vote or the snapshot. */
     private final ReentrantLock changing = new ReentrantLock();
 
     private volatile View view;
