@@ -21,7 +21,6 @@ class SharedPowerLossTest extends PowerLossContract {
 
     @Override
     protected StorageProvider provider() {
-        provider.abandonAll();
         return provider;
     }
 
@@ -30,8 +29,10 @@ class SharedPowerLossTest extends PowerLossContract {
         return SteppedProvider.settings("2KiB");
     }
 
+    /** RocksDB would go on merging tables while the loss of power lists the files. */
+    @Override
     @AfterEach
-    void end() {
+    protected void processHasEnded() {
         provider.abandonAll();
     }
 

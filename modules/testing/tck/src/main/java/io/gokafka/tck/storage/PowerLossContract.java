@@ -56,12 +56,22 @@ public abstract class PowerLossContract {
         return Settings.defaults();
     }
 
+    /**
+     * Is called when the storage's process has ended, before the power fails. A storage that changes files beside the faulty disk, such as an index in
+     * native code, stops those changes here. The storage must not write through the faulty disk any more.
+     */
+    protected void processHasEnded() {}
+
+    private PowerLossRun newRun(Path root, int seed) throws IOException {
+        return new PowerLossRun(provider(), settings(), this::processHasEnded, root, seed);
+    }
+
     /** Lives of many operations and many crashes, at random moments. */
     @Test
     public void whatWasSyncedIsThereAndNothingElseThanWhatWasAppended() throws IOException {
         for (int seed = FIRST; seed < FIRST + LIVES; seed++) {
             Path root = Files.createDirectory(folder.resolve("seed" + seed));
-            PowerLossRun run = new PowerLossRun(provider(), settings(), root, seed);
+            PowerLossRun run = newRun(root, seed);
             for (int i = 0; i < CRASHES_OF_A_LIFE; i++) {
                 try {
                     run.crash();
@@ -76,17 +86,14 @@ public abstract class PowerLossContract {
     /** Short lives, each of which is ended at every single step: before and after each write, sync and change of names. */
     @Test
     public void noStepOfAShortLifeIsOneToBeKilledAt() throws IOException {
-        endAtEveryStep(
-                (root, seed) -> new PowerLossRun(provider(), settings(), root, seed), OPERATIONS_OF_A_SHORT_LIFE);
+        endAtEveryStep(this::newRun, OPERATIONS_OF_A_SHORT_LIFE);
     }
 
     /** Lives of a log that grows and is compacted, each of which is ended at every single step. */
     @Test
     @Tag("long")
     public void noStepOfACompactionIsOneToBeKilledAt() throws IOException {
-        endAtEveryStep(
-                (root, seed) -> new PowerLossRun(provider(), settings(), root, seed).compacting(),
-                OPERATIONS_OF_A_COMPACTION);
+        endAtEveryStep((root, seed) -> newRun(root, seed).compacting(), OPERATIONS_OF_A_COMPACTION);
     }
 
     private interface Life {

@@ -28,6 +28,7 @@ final class PowerLossRun {
 
     private final StorageProvider provider;
     private final Settings settings;
+    private final Runnable atEndOfProcess;
     private final Path data;
     private final Path journal;
     private final ManualClock clock = new ManualClock();
@@ -43,9 +44,11 @@ final class PowerLossRun {
     }
 
     /** @param root an empty directory */
-    PowerLossRun(StorageProvider provider, Settings settings, Path root, long seed) throws IOException {
+    PowerLossRun(StorageProvider provider, Settings settings, Runnable atEndOfProcess, Path root, long seed)
+            throws IOException {
         this.provider = provider;
         this.settings = settings;
+        this.atEndOfProcess = atEndOfProcess;
         this.data = Files.createDirectory(root.resolve("data"));
         this.journal = root.resolve("journal");
         this.random = new Random(seed);
@@ -142,6 +145,8 @@ final class PowerLossRun {
                 throw e;
             }
             expected.ended();
+        } finally {
+            atEndOfProcess.run();
         }
         return true;
     }
