@@ -57,6 +57,7 @@ import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.partition.TransactionCheck;
+import io.gokafka.broker.partition.UnsavedBytes;
 import io.gokafka.broker.peer.LevelUpgrade;
 import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.peer.Peers;
@@ -258,6 +259,7 @@ final class BrokerCore implements AutoCloseable {
                 space,
                 installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
                 TableBudget.ofHeap(Runtime.getRuntime().maxMemory()),
+                new UnsavedBytes(),
                 installed.find(SchemaCheck.class).orElse(SchemaCheck.NONE));
         PartitionFactory factory = new PartitionFactory(
                 storage,

@@ -95,7 +95,8 @@ public final class Partition implements HostedPartition {
                     (index, image) -> made[0].replica.saveSnapshot(index, image),
                     () -> made[0].trim.run(),
                     services.background());
-            StateTracker tracker = new StateTracker(store.log(), store.snapshots(), services.clock(), saver, budget);
+            StateTracker tracker = new StateTracker(
+                    store.log(), store.snapshots(), services.clock(), saver, budget, services.unsaved());
             Replica replica = Replica.create(
                     id, SimpleReplicaStore.withLog(store, new ObservedLog(store.log(), tracker)), services.freeSpace());
             made[0] = new Observation(replica, tracker, new LogTrim(replica, tracker));
@@ -241,8 +242,11 @@ public final class Partition implements HostedPartition {
         try {
             tracker.saveAtClose(replica.commitIndex());
         } finally {
-            tracker.budget().close();
-            replica.close();
+            try {
+                replica.close();
+            } finally {
+                tracker.release();
+            }
         }
     }
 }

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param freeSpace whether the disk has space
  * @param transactions asks the coordinators of transactions
  * @param tables bounds the tables of all partitions together
+ * @param unsaved counts what a start after a crash would read again
  * @param schemas checks the records of topics that demand a schema id
  */
 public record PartitionServices(
@@ -26,6 +27,7 @@ public record PartitionServices(
         FreeSpace freeSpace,
         TransactionCheck transactions,
         TableBudget tables,
+        UnsavedBytes unsaved,
         SchemaCheck schemas) {
     /** Without a schema registry. */
     public PartitionServices(
@@ -36,7 +38,16 @@ public record PartitionServices(
             FreeSpace freeSpace,
             TransactionCheck transactions,
             TableBudget tables) {
-        this(clock, reachable, () -> producerExpiration, background, freeSpace, transactions, tables, SchemaCheck.NONE);
+        this(
+                clock,
+                reachable,
+                () -> producerExpiration,
+                background,
+                freeSpace,
+                transactions,
+                tables,
+                new UnsavedBytes(),
+                SchemaCheck.NONE);
     }
 
     /** Without a bound for the tables of all partitions together. */

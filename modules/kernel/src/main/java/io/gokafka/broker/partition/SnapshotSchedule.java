@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: for one thread at a time.
  */
 final class SnapshotSchedule {
-    private static final long SAVE_AFTER_BYTES = 64L << 20;
-
     private final SnapshotSaver saver;
-    private long bytesSinceImage;
+    private final UnsavedBytes.Share unsaved;
+    private int lastImageBytes;
     private boolean wanted;
     private @Nullable Image uncommitted;
 
-    SnapshotSchedule(SnapshotSaver saver) {
+    SnapshotSchedule(SnapshotSaver saver, UnsavedBytes.Share unsaved) {
+        this.unsaved = unsaved;
         this.saver = saver;
     }
 
     /** A batch of this size was applied to the state. */
     void applied(int bytes) {
-        bytesSinceImage += bytes;
+        unsaved.add(bytes);
     }
 
     /** Asks for an image after the next append, however few bytes were appended. */
@@ -35,9 +35,10 @@ final class SnapshotSchedule {
 
     /** Takes an image if one is due. The state has all entries up to the index. */
     void afterAppend(long index, PartitionState state) {
-        if (wanted || (bytesSinceImage >= SAVE_AFTER_BYTES && uncommitted == null)) {
+        if (wanted || (uncommitted == null && unsaved.isSnapshotDue(lastImageBytes))) {
             uncommitted = new Image(index, state.image());
-            bytesSinceImage = 0;
+            lastImageBytes = uncommitted.bytes().length;
+            unsaved.clear();
             wanted = false;
         }
     }
@@ -54,6 +55,7 @@ final class SnapshotSchedule {
     /** Saves a state whose entries, up to the index, are all committed; in the background. */
     void saveCommitted(long index, PartitionState state) {
         wanted = false;
+        unsaved.clear();
         saver.later(new Image(index, state.image()));
     }
 
@@ -62,8 +64,8 @@ final class SnapshotSchedule {
         uncommitted = null;
     }
 
-    /** The state was restored from the last snapshot: bytes count from there. */
-    void restored() {
-        bytesSinceImage = 0;
+    /** Bytes count from now: the state was restored from the last snapshot, or the partition is closed. */
+    void forgetBytes() {
+        unsaved.clear();
     }
 }

@@ -55,7 +55,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     /** Creates a tracker whose tables count in no broker's budget. */
     StateTracker(PartitionLog log, SnapshotStore snapshots, InstantSource clock, SnapshotSaver saver) {
-        this(log, snapshots, clock, saver, TableBudget.unbounded().share());
+        this(log, snapshots, clock, saver, TableBudget.unbounded().share(), new UnsavedBytes());
     }
 
     /** Creates a tracker, and reads the log. {@code budget} counts the sizes of the tables. */
@@ -64,15 +64,21 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
             SnapshotStore snapshots,
             InstantSource clock,
             SnapshotSaver saver,
-            TableBudget.Share budget) {
+            TableBudget.Share budget,
+            UnsavedBytes unsaved) {
         this.budget = budget;
         this.log = log;
         this.snapshots = snapshots;
         this.clock = clock;
         this.state = new PartitionState(clock);
         this.saver = saver;
-        this.schedule = new SnapshotSchedule(saver);
-        rebuild();
+        this.schedule = new SnapshotSchedule(saver, unsaved.share());
+        try {
+            rebuild();
+        } catch (RuntimeException e) {
+            schedule.forgetBytes();
+            throw e;
+        }
     }
 
     /** The producers, in step with everything appended. */
@@ -284,6 +290,12 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         saver.now(last); // without the lock: the group's thread may want it
     }
 
+    /** Takes the partition out of the broker's counts. The log gets no more appends. */
+    synchronized void release() {
+        budget.close();
+        schedule.forgetBytes();
+    }
+
     private boolean isAllCommitted(long committed) {
         long last = log.bounds().lastIndex();
         return !stale && last == committed && last == seenIndex && last > 0;
@@ -335,7 +347,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         LogBounds bounds = log.bounds();
         seenIndex =
                 Math.max(bounds.firstIndex() - 1, snapshot.map(Snapshot::index).orElse(0L));
-        schedule.restored();
+        schedule.forgetBytes();
         while (seenIndex < bounds.lastIndex()) {
             scan(bounds.lastIndex());
         }

@@ -98,6 +98,7 @@ final class PartitionWorld implements AutoCloseable {
                 freeSpace,
                 transactions,
                 tables,
+                new UnsavedBytes(),
                 schemas);
         this.disk = disk;
         this.leads = leads;

@@ -82,7 +82,8 @@ public final class StorageConvertCommand implements Command {
     }
 
     /** For data that is the target's already. Empty when the data's format is not that of the cluster's feature level. */
-    private Optional<String> whyNeedless(Invocation invocation, StoppedBroker broker, StorageProvider provider) {
+    private Optional<String> whyNeedless(Invocation invocation, StoppedBroker broker, StorageProvider provider)
+            throws IOException {
         StorageContext context =
                 new StorageContext(broker.storageFolder(), storage.settings(invocation, provider), Clock.systemUTC());
         String already = "the data of broker '" + broker.id() + "' is that of storage=" + provider.name() + " already";
