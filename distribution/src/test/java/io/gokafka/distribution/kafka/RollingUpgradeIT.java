@@ -84,7 +84,7 @@ class RollingUpgradeIT {
                         "the level is raised",
                         Kafka.PATIENCE,
                         () -> Release.levelOf(cluster) == FeatureLevel.NEWEST.number());
-                assertTrue(convertRocksDb(cluster).contains("to the format of the cluster's feature level"));
+                assertTrue(convertRocksDb(cluster).contains("to the format of the feature level"));
                 before.resume();
                 assertEquals(producer.finish(), producer.stored(kafka));
             }

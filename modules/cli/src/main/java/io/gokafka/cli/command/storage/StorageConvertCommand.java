@@ -114,7 +114,7 @@ public final class StorageConvertCommand implements Command {
         Conversion.Result result = new Conversion(broker, fromProvider, toProvider, settings, config, listener).run();
         return "converted " + Amounts.plural(result.logs(), "log") + ", " + Amounts.bytes(result.bytes())
                 + (fromProvider.name().equals(toProvider.name())
-                        ? ", to the format of the cluster's feature level, and compared them\nnow start the broker\n"
+                        ? ", to the format of the feature level that this broker has last heard of, and compared them\nnow start the broker\n"
                         : ", from " + fromProvider.name() + " to " + toProvider.name()
                                 + ", and compared them\nnow set storage=" + toProvider.name()
                                 + " in the broker's configuration, and start it\n")

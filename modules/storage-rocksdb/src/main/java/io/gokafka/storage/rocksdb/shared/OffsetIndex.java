@@ -341,7 +341,7 @@ final class OffsetIndex implements AutoCloseable {
                 folder.keepWhenDeleted(file);
                 LOG.log(
                         Level.ERROR,
-                        "the disk cannot read a part of {0}; the records there count as damaged. The file will be kept as {1}. If the error has passed, stop the broker and delete {2}",
+                        "the disk cannot read a part of {0}; the records there count as damaged. The file will be kept as {1}. If the error has passed, stop the broker, give the kept file its name back if {0} is gone, and delete {2}",
                         folder.file(file),
                         folder.kept(file),
                         options.directory());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -27,6 +28,14 @@ final class Reclaimer {
 
     private static final int SURVEYS_OF_REWRITING = 20;
 
+    /**
+     * The complete files at one moment, and what was live in those files then. An earlier liveness would take a later file's entries for dead, so
+     * the three parts are replaced together.
+     *
+     * @param generation of the index
+     */
+    private record Survey(long generation, Liveness liveness, Map<Integer, FileUsage> files) {}
+
     private final SharedLog shared;
     private final Places places;
     private final Logs logs;
@@ -35,7 +44,8 @@ final class Reclaimer {
     private final RewritePolicy policy;
     private final ReserveFile reserve;
     private final Clock clock;
-    private Map<Integer, FileUsage> usage = new TreeMap<>();
+    private LongSupplier nanos = System::nanoTime;
+    private Survey survey = new Survey(0, new Liveness(List.of()), new TreeMap<>());
 
     /** Files with damaged live bytes. Such a file is tried again when more of it has died. */
     private final Set<FileUsage> stuck = new HashSet<>();
@@ -55,39 +65,46 @@ final class Reclaimer {
         this.clock = clock;
     }
 
+    /** For tests. */
+    void measureTimeBy(LongSupplier source) {
+        nanos = source;
+    }
+
     /** Returns whether another pass may free more at once. */
     boolean pass() throws IOException, InterruptedException {
         places.files().deleteRetired();
         places.files().closeVanished();
-        long generation = places.index().generation();
         // Segments are listed before the logs are asked. Else a new segment would look dead.
         List<IndexKeys.SegmentKey> segments = places.index().read(IndexDatabase::segments);
         long end = shared.end();
-        Liveness liveness = deleteDeadFiles(List.of());
+        deleteDeadFiles(List.of());
+        Liveness liveness = survey.liveness();
         List<IndexKeys.SegmentKey> deadSegments =
                 segments.stream().filter(segment -> !liveness.isLive(segment)).toList();
         if (!deadSegments.isEmpty()) {
             places.index().deleteSegments(deadSegments);
         }
-        if (rewriteForAWhile(generation, liveness) || rollIfMostlyDead(end, liveness)) {
+        if (rewriteForAWhile() || rollIfMostlyDead(end, liveness)) {
             return true;
         }
-        reserve.resize(usage.values().stream().mapToLong(FileUsage::length).sum());
+        reserve.resize(
+                survey.files().values().stream().mapToLong(FileUsage::length).sum());
         return false;
     }
 
-    /** Deletes the files without live bytes. Returns the liveness that decided, whose frames are durable. */
-    private Liveness deleteDeadFiles(List<Integer> beingRewritten) throws IOException {
+    /** Makes a new survey, whose frames are durable afterwards, and deletes the files without live bytes. */
+    private void deleteDeadFiles(List<Integer> beingRewritten) throws IOException {
         long generation = places.index().generation();
         Map<Integer, Long> lengths = places.index().read(IndexDatabase::files); // before the logs are asked, too
-        long began = System.nanoTime();
+        long began = nanos.getAsLong();
         Liveness liveness = new Liveness(shared.betweenFrames(() -> Liveness.Owner.of(logs)));
-        survey(lengths, liveness);
-        surveyedAt = System.nanoTime();
+        survey = new Survey(generation, liveness, usage(lengths, liveness));
+        stuck.removeIf(file -> !file.equals(survey.files().get(file.file())));
+        surveyedAt = nanos.getAsLong();
         surveyTime = Duration.ofNanos(surveyedAt - began);
 
         shared.sync();
-        List<Integer> dead = usage.values().stream()
+        List<Integer> dead = survey.files().values().stream()
                 .filter(file -> file.liveBytes() == 0 && !beingRewritten.contains(file.file()))
                 .map(FileUsage::file)
                 .toList();
@@ -95,7 +112,6 @@ final class Reclaimer {
             reserve.makeRoom(0);
             var _ = retire(generation, dead, List::of);
         }
-        return liveness;
     }
 
     private long nanosOfRewriting() {
@@ -104,20 +120,20 @@ final class Reclaimer {
 
     /** A slow rewrite must not hold up the files that need no rewrite. */
     private boolean deleteDeadFilesIfDue(List<Integer> beingRewritten) throws IOException {
-        boolean isDue = System.nanoTime() - surveyedAt > nanosOfRewriting();
+        boolean isDue = nanos.getAsLong() - surveyedAt > nanosOfRewriting();
         if (isDue) {
-            var _ = deleteDeadFiles(beingRewritten);
+            deleteDeadFiles(beingRewritten);
         }
         return isDue;
     }
 
     /** Returns whether anything was tried. */
-    private boolean rewriteForAWhile(long generation, Liveness liveness) throws IOException, InterruptedException {
-        long end = System.nanoTime() + nanosOfRewriting();
+    private boolean rewriteForAWhile() throws IOException, InterruptedException {
+        long end = nanos.getAsLong() + nanosOfRewriting();
         boolean tried = false;
         for (List<FileUsage> chosen = choose(); !chosen.isEmpty(); chosen = choose()) {
             tried = true;
-            if (!rewrite(chosen, generation, liveness) || System.nanoTime() - end > 0) {
+            if (!rewrite(chosen, survey) || nanos.getAsLong() - end > 0) {
                 break;
             }
         }
@@ -125,7 +141,7 @@ final class Reclaimer {
     }
 
     private List<FileUsage> choose() throws IOException {
-        List<FileUsage> files = List.copyOf(usage.values());
+        List<FileUsage> files = List.copyOf(survey.files().values());
         long available = reserve.availableBytes();
         List<FileUsage> chosen = policy.choose(files, file -> !stuck.contains(file), available, clock.instant());
         List<FileUsage> tooLarge = chosen.isEmpty()
@@ -150,42 +166,42 @@ final class Reclaimer {
 
     /** Whether a file will be rewritten if nothing changes for a while. */
     boolean awaitsSettledFiles() {
-        return usage.values().stream().anyMatch(file -> RewritePolicy.isMostlyDead(file) && !stuck.contains(file));
+        return survey.files().values().stream()
+                .anyMatch(file -> RewritePolicy.isMostlyDead(file) && !stuck.contains(file));
     }
 
-    private void survey(Map<Integer, Long> lengths, Liveness liveness) {
+    private Map<Integer, FileUsage> usage(Map<Integer, Long> lengths, Liveness liveness) {
         Map<Integer, FileUsage> now = new TreeMap<>();
         lengths.forEach((file, length) -> places.index()
                 .read(database -> database.summary(file))
                 .ifPresent(chunks -> {
                     long live = liveness.liveBytes(file, chunks);
-                    FileUsage before = usage.get(file);
+                    FileUsage before = survey.files().get(file);
                     now.put(
                             file,
                             before != null && before.liveBytes() == live
                                     ? before
                                     : new FileUsage(file, length, live, clock.instant()));
                 }));
-        usage = now;
-        stuck.removeIf(file -> !file.equals(now.get(file.file())));
+        return now;
     }
 
     /** False when the index was replaced since the survey. */
-    private boolean rewrite(List<FileUsage> chosen, long generation, Liveness liveness)
-            throws IOException, InterruptedException {
-        reserve.makeRoom(chosen.stream().mapToLong(FileUsage::liveBytes).sum());
+    private boolean rewrite(List<FileUsage> chosen, Survey chosenBy) throws IOException, InterruptedException {
+        long live = chosen.stream().mapToLong(FileUsage::liveBytes).sum();
+        reserve.makeRoom(live + live / 4); // other writes go on beside the rewrite
         try (MovedFile target = new MovedFile(places.files(), rewriter.salt())) {
             List<Integer> files = chosen.stream().map(FileUsage::file).toList();
-            Set<Integer> emptied = rewriter.copy(files, liveness, target, () -> deleteDeadFilesIfDue(files));
+            Set<Integer> emptied = rewriter.copy(files, chosenBy.liveness(), target, () -> deleteDeadFilesIfDue(files));
             chosen.stream().filter(file -> !emptied.contains(file.file())).forEach(stuck::add);
             shared.sync(); // the moved snapshots, and newer snapshots that have made a move needless
-            return emptied.isEmpty() || retire(generation, emptied, () -> counted(target.publish()));
+            return emptied.isEmpty() || retire(chosenBy.generation(), emptied, () -> counted(target.publish()));
         }
     }
 
     private List<IndexedFile> counted(List<IndexedFile> moved) {
-        moved.forEach(file ->
-                usage.put(file.file(), new FileUsage(file.file(), file.length(), file.length(), clock.instant())));
+        moved.forEach(file -> survey.files()
+                .put(file.file(), new FileUsage(file.file(), file.length(), file.length(), clock.instant())));
         return moved;
     }
 
@@ -193,7 +209,7 @@ final class Reclaimer {
             throws IOException {
         boolean retired = places.index()
                 .replace(generation, files, publish, () -> places.recent().forgetBefore(Collections.max(files) + 1));
-        files.forEach(usage::remove);
+        files.forEach(survey.files()::remove);
         places.files().deleteRetired();
         return retired;
     }

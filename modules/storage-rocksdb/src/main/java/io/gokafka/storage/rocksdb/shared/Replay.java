@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -71,18 +72,21 @@ final class Replay {
 
     /** With another broker's checkpoint, each frame would look torn or dead, and would be deleted. One file that fits is proof enough. */
     private void checkOwnFiles() throws IOException {
+        OptionalInt foreign = OptionalInt.empty();
         for (int file : files.descendingSet()) {
             if (Disk.sizeOf(folder.file(file)) > 0) {
                 try (FrameScanner scanner = new FrameScanner(folder, Place.startOf(file), checkpoint.salt())) {
                     if (scanner.isForeign()) {
-                        throw new StorageException("the checkpoint and " + folder.file(file)
-                                + " belong to different brokers: put back this broker's own files");
-                    }
-                    if (scanner.next().orElse(null) instanceof FrameScanner.Whole) {
+                        foreign = OptionalInt.of(file); // a flipped bit in a file's only frame looks the same
+                    } else if (scanner.next().orElse(null) instanceof FrameScanner.Whole) {
                         return;
                     }
                 }
             }
+        }
+        if (foreign.isPresent()) {
+            throw new StorageException("the checkpoint and " + folder.file(foreign.getAsInt())
+                    + " belong to different brokers: put back this broker's own files");
         }
     }
 

@@ -22,7 +22,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -170,6 +172,28 @@ class ReclaimTest {
             }
             reader.get();
         }
+    }
+
+    @Test
+    void filesThatAreCompletedDuringARewriteKeepTheirEntries() {
+        world.fill(20, "kept");
+        world.fill(600, "busy");
+        world.delete("busy");
+        AtomicInteger looks = new AtomicInteger();
+        // The survey takes two looks, and the rewriting begins with the third. From the fourth, a survey is due, and
+        // the rewriting is not over.
+        world.storage().engine().reclaimer().measureTimeBy(() -> {
+            int look = looks.incrementAndGet();
+            if (look == 4) {
+                world.fill(20, "kept");
+                world.fill(600, "busy");
+                world.delete("busy");
+            }
+            return TimeUnit.SECONDS.toNanos(look < 3 ? 0 : look == 3 ? 3 : 6);
+        });
+        world.reclaim();
+        assertTrue(looks.get() > 4);
+        assertEquals(40, world.check("kept"));
     }
 
     @Test
