@@ -23,6 +23,8 @@
     <module>modules/testing/tck</module>
     <module>modules/storage-file</module>
     <module>modules/storage-rocksdb</module>
+    <module>modules/objects-file</module>
+    <module>modules/objects-s3</module>
     <module>modules/raft</module>
     <module>modules/jgroups-raft-jpms</module>
     <module>modules/consensus-jgroups</module>
@@ -63,6 +65,7 @@
     <nimbus.version>10.11.1</nimbus.version>
     <jetty.version>12.1.16</jetty.version>
     <gson.version>2.15.0</gson.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <avro.version>1.12.2</avro.version>
     <jackson.version>2.23.1</jackson.version>
     <!-- The newest one for Jackson 2, which Avro needs. -->
@@ -267,6 +270,16 @@
       </dependency>
       <dependency>
         <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-objects-file</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-objects-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
         <artifactId>gokafka-storage-faulty</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -369,6 +382,11 @@
       <dependency>
         <groupId>io.gokafka</groupId>
         <artifactId>gokafka-feature-links</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-backups</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -33,6 +33,16 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-objects-file</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-objects-s3</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-consensus-jgroups</artifactId>
       <scope>provided</scope>
     </dependency>
@@ -60,7 +70,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <plugins>storage-file storage-rocksdb consensus-jgroups transport-grpc transport-kafka schema-formats</plugins>
+    <plugins>storage-file storage-rocksdb consensus-jgroups transport-grpc transport-kafka schema-formats objects-file objects-s3</plugins>
     <!-- The platform in the archive's name; "auto" is that of the JDK. -->
     <image.platform>auto</image.platform>
   </properties>

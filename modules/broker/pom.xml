@@ -56,6 +56,10 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-backups</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-feature-management</artifactId>
     </dependency>
     <dependency>
@@ -72,6 +76,16 @@
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-storage-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-objects-file</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-objects-s3</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -119,7 +133,7 @@
           <archive>
             <manifestEntries>
               <!-- A class path that names only this jar finds the broker's parts: beside it, in a Maven repository, or in the clone. -->
-              <Class-Path>gokafka-kernel-${project.version}.jar ../../gokafka-kernel/${project.version}/gokafka-kernel-${project.version}.jar ../../kernel/target/gokafka-kernel-${project.version}.jar gokafka-coordinator-${project.version}.jar ../../gokafka-coordinator/${project.version}/gokafka-coordinator-${project.version}.jar ../../coordinator/target/gokafka-coordinator-${project.version}.jar gokafka-feature-contract-${project.version}.jar ../../gokafka-feature-contract/${project.version}/gokafka-feature-contract-${project.version}.jar ../../features/contract/target/gokafka-feature-contract-${project.version}.jar gokafka-feature-schema-${project.version}.jar ../../gokafka-feature-schema/${project.version}/gokafka-feature-schema-${project.version}.jar ../../features/schema/target/gokafka-feature-schema-${project.version}.jar gokafka-feature-validation-${project.version}.jar ../../gokafka-feature-validation/${project.version}/gokafka-feature-validation-${project.version}.jar ../../features/validation/target/gokafka-feature-validation-${project.version}.jar gokafka-feature-transaction-${project.version}.jar ../../gokafka-feature-transaction/${project.version}/gokafka-feature-transaction-${project.version}.jar ../../features/transaction/target/gokafka-feature-transaction-${project.version}.jar gokafka-feature-group-${project.version}.jar ../../gokafka-feature-group/${project.version}/gokafka-feature-group-${project.version}.jar ../../features/group/target/gokafka-feature-group-${project.version}.jar gokafka-feature-share-${project.version}.jar ../../gokafka-feature-share/${project.version}/gokafka-feature-share-${project.version}.jar ../../features/share/target/gokafka-feature-share-${project.version}.jar gokafka-feature-balance-${project.version}.jar ../../gokafka-feature-balance/${project.version}/gokafka-feature-balance-${project.version}.jar ../../features/balance/target/gokafka-feature-balance-${project.version}.jar gokafka-feature-links-${project.version}.jar ../../gokafka-feature-links/${project.version}/gokafka-feature-links-${project.version}.jar ../../features/links/target/gokafka-feature-links-${project.version}.jar gokafka-feature-management-${project.version}.jar ../../gokafka-feature-management/${project.version}/gokafka-feature-management-${project.version}.jar ../../features/management/target/gokafka-feature-management-${project.version}.jar</Class-Path>
+              <Class-Path>gokafka-kernel-${project.version}.jar ../../gokafka-kernel/${project.version}/gokafka-kernel-${project.version}.jar ../../kernel/target/gokafka-kernel-${project.version}.jar gokafka-coordinator-${project.version}.jar ../../gokafka-coordinator/${project.version}/gokafka-coordinator-${project.version}.jar ../../coordinator/target/gokafka-coordinator-${project.version}.jar gokafka-feature-contract-${project.version}.jar ../../gokafka-feature-contract/${project.version}/gokafka-feature-contract-${project.version}.jar ../../features/contract/target/gokafka-feature-contract-${project.version}.jar gokafka-feature-schema-${project.version}.jar ../../gokafka-feature-schema/${project.version}/gokafka-feature-schema-${project.version}.jar ../../features/schema/target/gokafka-feature-schema-${project.version}.jar gokafka-feature-validation-${project.version}.jar ../../gokafka-feature-validation/${project.version}/gokafka-feature-validation-${project.version}.jar ../../features/validation/target/gokafka-feature-validation-${project.version}.jar gokafka-feature-transaction-${project.version}.jar ../../gokafka-feature-transaction/${project.version}/gokafka-feature-transaction-${project.version}.jar ../../features/transaction/target/gokafka-feature-transaction-${project.version}.jar gokafka-feature-group-${project.version}.jar ../../gokafka-feature-group/${project.version}/gokafka-feature-group-${project.version}.jar ../../features/group/target/gokafka-feature-group-${project.version}.jar gokafka-feature-share-${project.version}.jar ../../gokafka-feature-share/${project.version}/gokafka-feature-share-${project.version}.jar ../../features/share/target/gokafka-feature-share-${project.version}.jar gokafka-feature-balance-${project.version}.jar ../../gokafka-feature-balance/${project.version}/gokafka-feature-balance-${project.version}.jar ../../features/balance/target/gokafka-feature-balance-${project.version}.jar gokafka-feature-links-${project.version}.jar ../../gokafka-feature-links/${project.version}/gokafka-feature-links-${project.version}.jar ../../features/links/target/gokafka-feature-links-${project.version}.jar gokafka-feature-backups-${project.version}.jar ../../gokafka-feature-backups/${project.version}/gokafka-feature-backups-${project.version}.jar ../../features/backups/target/gokafka-feature-backups-${project.version}.jar gokafka-feature-management-${project.version}.jar ../../gokafka-feature-management/${project.version}/gokafka-feature-management-${project.version}.jar ../../features/management/target/gokafka-feature-management-${project.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

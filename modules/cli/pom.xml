@@ -55,6 +55,11 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-objects-file</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-tck</artifactId>
       <scope>test</scope>
     </dependency>

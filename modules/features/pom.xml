@@ -27,6 +27,7 @@
     <module>share</module>
     <module>balance</module>
     <module>links</module>
+    <module>backups</module>
     <module>management</module>
   </modules>
 

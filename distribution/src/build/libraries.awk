@@ -20,19 +20,20 @@ part == 3 {
   sub(/\.jar$/, "", file)
   if (file in seen) next
   seen[file] = 1
+  depth = split($0, path, "/")
   match(file, /-[0-9]/)
-  describe(substr(file, 1, RSTART - 1), substr(file, RSTART + 1))
+  describe(substr(file, 1, RSTART - 1), substr(file, RSTART + 1), path[depth - 1])
 }
 
 END { exit unknown }
 
-function describe(name, version,    i, url) {
+function describe(name, version, folder,    i, url) {
   if (name ~ /^gokafka-/) {
     url = "pkg:maven/io.gokafka/" name "@" version
     print url "\tMIT\tCopyright the gokafka authors\t"
   }
   for (i = 1; i <= n && url == ""; i++) {
-    if (kind[i] == "jar" && matches(artifact[i], name)) {
+    if (kind[i] == "jar" && matches_any(artifact[i], name, folder)) {
       url = "pkg:maven/" origin[i] "/" name "@" version
       print url "\t" terms[i] "\t"
     }
@@ -44,6 +45,13 @@ function describe(name, version,    i, url) {
   for (i = 1; i <= n; i++) {
     if (kind[i] == "in" && artifact[i] == name) print with_version(origin[i]) "\t" terms[i] "\t" url
   }
+}
+
+function matches_any(list, name, folder,    patterns, i) {
+  for (i = split(list, patterns, " "); i > 0; i--) {
+    if (matches(patterns[i], name) || patterns[i] == folder "/" name) return 1
+  }
+  return 0
 }
 
 function matches(pattern, name) {

@@ -16,7 +16,7 @@ printf 'pkg:generic/openjdk@%s\tGPL-2.0-only WITH Classpath-exception-2.0\t%s\t\
   "Copyright Oracle and/or its affiliates, and others${vendor:+; built by $vendor}" >>"$list"
 LC_ALL=C sort -o "$list" "$list"
 
-licences=$(grep -v '^pkg:generic/openjdk@' "$list" | cut -f 2 | grep -vxE 'Zlib|bzip2-1.0.6' | LC_ALL=C sort -u)
+licences=$(grep -v '^pkg:generic/openjdk@' "$list" | cut -f 2 | grep -vxE 'Zlib|MIT-0|bzip2-1.0.6' | LC_ALL=C sort -u)
 for licence in $licences; do
   [ -f "$scripts/licences/$licence.txt" ] || fail "libraries.txt names $licence. Add its text to distribution/src/build/licences."
 done

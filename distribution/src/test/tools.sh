@@ -48,3 +48,9 @@ if [ ! -x "$clients/python/bin/python" ]; then
     attrs authlib cachetools certifi fastavro googleapis-common-protos httpx jsonschema orjson protobuf >/dev/null ||
     echo "NOT INSTALLED: confluent-kafka 2.14 for Python, which comes from conda-forge by micromamba. Its tests need it." >&2
 fi
+
+# An S3 server for the tests of backups, and rclone for their benchmark.
+if [ ! -x "$here/target/object-stores/bin/weed" ]; then
+  command -v micromamba >/dev/null && micromamba create -y -q -p "$here/target/object-stores" -c conda-forge seaweedfs=4.18 rclone >/dev/null ||
+    echo "NOT INSTALLED: SeaweedFS and rclone, which come from conda-forge by micromamba. Tests of S3 need SeaweedFS." >&2
+fi

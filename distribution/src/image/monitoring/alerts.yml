@@ -59,6 +59,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The lag of link {{ $labels.link }} keeps growing. Raise its rate, or check the network and the disks."
+      - alert: GokafkaBackupTooOld
+        expr: min by (job) (gokafka_backup_age_seconds) > 2 * max by (job) (gokafka_backup_interval_seconds > 0)
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "The last good backup is more than two intervals old. 'gokafka backups status' says why."
+      - alert: GokafkaNoBackup
+        expr: max by (job) (gokafka_backup_interval_seconds) > 0 unless max by (job) (gokafka_backup_age_seconds)
+        for: 6h
+        labels: {severity: warning}
+        annotations:
+          summary: "Backups are scheduled, and none has been completed. 'gokafka backups status' shows whether a backup is running."
+      - alert: GokafkaBackupFailing
+        expr: max by (job) (gokafka_backup_failing) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Backups fail. 'gokafka backups status' says why."
       - alert: GokafkaBrokerLeftDrained
         expr: max by (job) (gokafka_cluster_brokers_drained) > 0
         for: 4h

@@ -128,3 +128,18 @@ tests:
           - {labels: '{alertname="GokafkaSecondCluster"}', value: 1}
           - {labels: '{alertname="GokafkaMovesStandStill"}', value: 1}
           - {labels: '{alertname="GokafkaReplicationFactorsUneven"}', value: 1}
+  - name: hourly backups that fail in one cluster, and an old backup in a cluster without a schedule
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_backup_age_seconds{job="k",instance="a"}', values: 7000+60x30}
+      - {series: 'gokafka_backup_interval_seconds{job="k",instance="a"}', values: 3600x30}
+      - {series: 'gokafka_backup_failing{job="k",instance="a"}', values: 1x30}
+      - {series: 'gokafka_backup_age_seconds{job="manual",instance="b"}', values: 900000+60x30}
+      - {series: 'gokafka_backup_interval_seconds{job="manual",instance="b"}', values: 0x30}
+      - {series: 'gokafka_backup_failing{job="manual",instance="b"}', values: 0x30}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GokafkaBackupTooOld",job="k"}', value: 1}
+          - {labels: '{alertname="GokafkaBackupFailing",job="k"}', value: 1}

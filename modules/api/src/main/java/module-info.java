@@ -37,6 +37,7 @@ module io.gokafka.api {
     exports io.gokafka.api.config;
     exports io.gokafka.api.consensus;
     exports io.gokafka.api.memory;
+    exports io.gokafka.api.objects;
     exports io.gokafka.api.record;
     exports io.gokafka.api.request;
     exports io.gokafka.api.schema;

@@ -3,6 +3,7 @@ module io.gokafka.broker {
     requires transitive io.gokafka.api;
     requires transitive io.gokafka.kernel;
     requires io.gokafka.coordinator;
+    requires io.gokafka.feature.backups;
     requires io.gokafka.feature.balance;
     requires io.gokafka.feature.group;
     requires io.gokafka.feature.links;
@@ -21,6 +22,7 @@ module io.gokafka.broker {
             io.gokafka.kernel;
 
     uses io.gokafka.api.consensus.ConsensusProvider;
+    uses io.gokafka.api.objects.ObjectStoreProvider;
     uses io.gokafka.api.schema.SchemaFormat;
     uses io.gokafka.api.source.SourceProvider;
     uses io.gokafka.api.storage.StorageProvider;

@@ -18,6 +18,8 @@ module io.gokafka.cli {
 
     opens io.gokafka.cli.command to
             jcommander;
+    opens io.gokafka.cli.command.backups to
+            jcommander;
     opens io.gokafka.cli.command.brokers to
             jcommander;
     opens io.gokafka.cli.command.groups to

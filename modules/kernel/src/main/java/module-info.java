@@ -29,6 +29,7 @@ module io.gokafka.kernel {
 
     // Internals, each only for the modules that need it.
     exports io.gokafka.broker.codec to
+            io.gokafka.feature.backups,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
             io.gokafka.feature.schema,
@@ -45,11 +46,13 @@ module io.gokafka.kernel {
             io.gokafka.feature.management;
     exports io.gokafka.broker.dynamic to
             io.gokafka.broker,
+            io.gokafka.feature.backups,
             io.gokafka.feature.management,
             io.gokafka.feature.share;
     exports io.gokafka.broker.hosting to
             io.gokafka.broker,
             io.gokafka.coordinator,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
@@ -62,6 +65,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.metadata to
             io.gokafka.broker,
             io.gokafka.coordinator,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.contract,
             io.gokafka.feature.group,
@@ -73,6 +77,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.partition to
             io.gokafka.broker,
             io.gokafka.coordinator,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
@@ -83,6 +88,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.validation;
     exports io.gokafka.broker.peer to
             io.gokafka.broker,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
@@ -93,6 +99,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.request to
             io.gokafka.broker,
             io.gokafka.coordinator,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
@@ -105,6 +112,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management;
     exports io.gokafka.broker.security to
             io.gokafka.broker,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
@@ -112,6 +120,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.share;
     exports io.gokafka.broker.security.access to
             io.gokafka.broker,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
@@ -122,6 +131,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.security.audit to
             io.gokafka.feature.group;
     exports io.gokafka.broker.security.login to
+            io.gokafka.feature.backups,
             io.gokafka.feature.links;
     exports io.gokafka.broker.security.quota to
             io.gokafka.broker,
@@ -130,6 +140,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.state to
             io.gokafka.broker,
             io.gokafka.coordinator,
+            io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.contract,
             io.gokafka.feature.group,
@@ -141,6 +152,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.text to
             io.gokafka.broker,
             io.gokafka.coordinator,
+            io.gokafka.feature.backups,
             io.gokafka.feature.contract,
             io.gokafka.feature.group,
             io.gokafka.feature.links,
@@ -152,6 +164,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.topic to
             io.gokafka.broker,
             io.gokafka.coordinator,
+            io.gokafka.feature.backups,
             io.gokafka.feature.links,
             io.gokafka.feature.management,
             io.gokafka.feature.schema,

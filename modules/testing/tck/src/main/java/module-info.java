@@ -18,12 +18,14 @@ module io.gokafka.tck {
     requires static org.jspecify;
 
     exports io.gokafka.tck.consensus;
+    exports io.gokafka.tck.objects;
     exports io.gokafka.tck.source;
     exports io.gokafka.tck.schema;
     exports io.gokafka.tck.storage;
     exports io.gokafka.tck.transport;
 
     opens io.gokafka.tck.consensus;
+    opens io.gokafka.tck.objects;
     opens io.gokafka.tck.source;
     opens io.gokafka.tck.schema;
     opens io.gokafka.tck.storage;

@@ -93,7 +93,7 @@ class MetricsIT {
                 Path.of("src/test/resources/alerts-test.yml").toAbsolutePath().toString());
     }
 
-    /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate, no link and no queue. */
+    /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate, no link, no queue and no object store. */
     private static List<String> queries() throws Exception {
         List<String> all = new ArrayList<>();
         for (Map<String, Object> panel : JSONObjectUtils.getJSONObjectArray(
@@ -110,7 +110,7 @@ class MetricsIT {
                 .results()
                 .map(rule -> rule.group(1))
                 .filter(query -> !query.contains("certificate") && !query.contains("gokafka_link_"))
-                .filter(query -> !query.contains("gokafka_queue_"))
+                .filter(query -> !query.contains("gokafka_queue_") && !query.contains("gokafka_backup_"))
                 .forEach(all::add);
         assertTrue(all.size() > 30);
         return all;

@@ -156,6 +156,11 @@ public final class GokafkaClient implements AutoCloseable {
         return new Links(caller);
     }
 
+    /** Backups and restores. */
+    public Backups backups() {
+        return new Backups(caller);
+    }
+
     /** The schema registry. */
     public Schemas schemas() {
         return new Schemas(caller);

@@ -29,6 +29,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
      * @param balance the state of balance and repair; empty without a leader of the metadata, and until all brokers are upgraded
      * @param links the links to other clusters; empty without a leader of the metadata
      * @param queues the share groups that have used a partition, by name
+     * @param backups empty while the broker has no object store, and the cluster has no restore to report
      */
     public record Result(
             String clusterId,
@@ -39,7 +40,8 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             List<String> attention,
             Optional<DescribeBalance.Result> balance,
             List<LinkSummary> links,
-            List<QueueSummary> queues)
+            List<QueueSummary> queues,
+            Optional<BackupStatus> backups)
             implements Response {
         public Result {
             brokers = List.copyOf(brokers);
@@ -61,6 +63,20 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             return moves.stream()
                     .flatMapToLong(move -> move.secondsLeft().stream())
                     .max();
+        }
+
+        /** A status that says nothing of backups. */
+        public Result(
+                String clusterId,
+                List<Broker> brokers,
+                Counts counts,
+                DescribeUsage.Traffic rates,
+                List<Move> moves,
+                List<String> attention,
+                Optional<DescribeBalance.Result> balance,
+                List<LinkSummary> links,
+                List<QueueSummary> queues) {
+            this(clusterId, brokers, counts, rates, moves, attention, balance, links, queues, Optional.empty());
         }
 
         /** A status that says nothing of queues. */

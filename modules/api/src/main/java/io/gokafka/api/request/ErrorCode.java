@@ -185,7 +185,11 @@ public enum ErrorCode {
     /** A link of this name exists. */
     LINK_EXISTS(false),
     /** The source of a link does not answer, refuses the link's user, or is another cluster than before. */
-    SOURCE_FAILED(false);
+    SOURCE_FAILED(false),
+    /** The object store has no backup with this id. */
+    UNKNOWN_BACKUP(false),
+    /** The object store is not set, does not answer or refuses; or an object is missing or damaged. The message says which. */
+    OBJECT_STORE_FAILED(false);
 
     private final boolean retriable;
 

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature;
 
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.feature.backups.BackupsFeature;
 import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
@@ -26,6 +27,7 @@ public final class BuiltInFeatures {
                 new ShareFeature(CoordinatorClock.system()),
                 new BalanceFeature(),
                 new LinksFeature(),
+                new BackupsFeature(),
                 new ManagementFeature());
     }
 }

@@ -28,6 +28,7 @@ import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LocalResources;
 import io.gokafka.broker.extension.LostBrokersInService;
+import io.gokafka.broker.extension.ObjectStores;
 import io.gokafka.broker.hosting.CompactionSchedule;
 import io.gokafka.broker.hosting.CutRecords;
 import io.gokafka.broker.hosting.FullDisks;
@@ -209,6 +210,7 @@ final class BrokerCore implements AutoCloseable {
         lost.ifPresent(watch -> installed.provide(LostBrokersInService.class, watch));
         installed.provide(LocalResources.class, new LocalResources(directory.path(), plugins.sources()));
         installed.provide(SchemaFormats.class, plugins.schemaFormats());
+        installed.provide(ObjectStores.class, plugins.objectStores());
         features.install(installed);
         LostBrokerRequests.refuse(kernel);
 

@@ -4,6 +4,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.objects.ObjectStore;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.security.SecurityMode;
@@ -19,8 +20,10 @@ import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.ObjectStores;
 import io.gokafka.broker.plugin.Plugins;
 import java.lang.System.Logger.Level;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +38,7 @@ import java.util.function.Function;
  * @param betweenBrokers the client's end of the first transport that has one
  * @param sources finds a source by name, when a link first needs it
  * @param schemaFormats the schema formats, which are loaded at their first use
+ * @param objectStores opens object stores, whose plugins are loaded at their first use
  * @param settings all settings, each known and allowed
  * @param keys the keys of all settings that there are
  */
@@ -45,6 +49,7 @@ record LoadedPlugins(
         ClientTransportProvider betweenBrokers,
         Function<String, SourceProvider> sources,
         SchemaFormats schemaFormats,
+        ObjectStores objectStores,
         Settings settings,
         List<ConfigKey<?>> keys) {
 
@@ -63,6 +68,9 @@ record LoadedPlugins(
         keys.addAll(storage.settings());
         keys.addAll(consensus.settings());
         transports.forEach(t -> keys.addAll(t.settings()));
+        plugins.objectStoreNames().stream()
+                .filter(name -> config.hasKeyUnder("object-store." + name + "."))
+                .forEach(name -> keys.addAll(plugins.objectStore(name).settings()));
         Settings settings = config.resolve(keys);
         if (settings.get(SecurityKeys.MODE) == SecurityMode.REQUIRED) {
             checkSecurity("consensus " + consensus.name(), consensus.supportsSecurity());
@@ -75,8 +83,21 @@ record LoadedPlugins(
                 betweenBrokers(choice.transports(), plugins),
                 plugins::source,
                 plugins.schemaFormats(),
+                new PluginStores(plugins, settings),
                 settings,
                 keys);
+    }
+
+    private record PluginStores(Plugins plugins, Settings settings) implements ObjectStores {
+        @Override
+        public ObjectStore open(URI location) {
+            List<String> names = plugins.objectStoreNames();
+            if (!names.contains(location.getScheme())) {
+                throw new ConfigException(
+                        "no plugin opens the object store " + location + "; the installed plugins are for " + names);
+            }
+            return plugins.objectStore(location.getScheme()).open(location, settings);
+        }
     }
 
     private static void checkSecurity(String plugin, boolean isSupported) {

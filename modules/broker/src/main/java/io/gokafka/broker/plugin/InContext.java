@@ -8,6 +8,8 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.objects.ObjectStore;
+import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.source.Source;
@@ -23,6 +25,7 @@ import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportProvider;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +129,23 @@ final class InContext {
         @Override
         public Source open(List<HostPort> addresses, SourceSettings settings) {
             return withContextLoader(plugin, () -> plugin.open(addresses, settings));
+        }
+    }
+
+    record OfObjectStore(ObjectStoreProvider plugin) implements ObjectStoreProvider {
+        @Override
+        public String name() {
+            return plugin.name();
+        }
+
+        @Override
+        public List<ConfigKey<?>> settings() {
+            return withContextLoader(plugin, plugin::settings);
+        }
+
+        @Override
+        public ObjectStore open(URI location, Settings settings) {
+            return withContextLoader(plugin, () -> plugin.open(location, settings));
         }
     }
 

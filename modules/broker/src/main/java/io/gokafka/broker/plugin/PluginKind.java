@@ -1,6 +1,7 @@
 package io.gokafka.broker.plugin;
 
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
@@ -17,7 +18,9 @@ public enum PluginKind {
     /** Reads another cluster for a link; it lives in the folder of the transport whose protocol it speaks. */
     SOURCE("source", "transport", SourceProvider.class),
     /** A schema language. Formats live in the folders whose names begin with {@code schema-}. */
-    SCHEMA_FORMAT("schema format", "schema", SchemaFormat.class);
+    SCHEMA_FORMAT("schema format", "schema", SchemaFormat.class),
+    /** Keeps backups. The plugin's name is the scheme of its URLs. */
+    OBJECT_STORE("object store", "objects", ObjectStoreProvider.class);
 
     private final String title;
     private final String folderPrefix;
@@ -47,6 +50,7 @@ public enum PluginKind {
             case CLIENT_TRANSPORT -> ((ClientTransportProvider) provider).name();
             case SOURCE -> ((SourceProvider) provider).name();
             case SCHEMA_FORMAT -> ((SchemaFormat) provider).name();
+            case OBJECT_STORE -> ((ObjectStoreProvider) provider).name();
         };
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.broker.plugin;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.source.SourceProvider;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -123,6 +125,25 @@ public final class Plugins {
                 (SourceProvider) find(PluginKind.SOURCE, name).provider());
     }
 
+    /** The object store for URLs with this scheme. */
+    public ObjectStoreProvider objectStore(String name) {
+        return new InContext.OfObjectStore((ObjectStoreProvider) announced(PluginKind.OBJECT_STORE, name));
+    }
+
+    /** The names of the built-in object stores, and of those in the folders named {@code objects-*}. Opens no folder. */
+    public List<String> objectStoreNames() {
+        String prefix = PluginKind.OBJECT_STORE.folderName("");
+        return Stream.concat(
+                        builtIn.plugins(PluginKind.OBJECT_STORE).stream().map(FoundPlugin::name),
+                        folders.stream()
+                                .map(PluginFolder::name)
+                                .filter(name -> name.startsWith(prefix))
+                                .map(name -> name.substring(prefix.length())))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** The built-in schema formats, and those in the folders named {@code schema-*}. The folders are opened at the result's first use. */
     public SchemaFormats schemaFormats() {
         return SchemaFormats.of(
@@ -179,8 +200,8 @@ public final class Plugins {
     private FoundPlugin findAnywhere(PluginKind kind, String name) {
         List<FoundPlugin> all = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        // The libraries of the formats are large, and a broker's start must not open them.
-        sources().filter(source -> !isShippedFormats(source)).forEach(source -> {
+        // The libraries of the formats and of S3 are large, and a broker's start must not open them.
+        sources().filter(source -> !isLarge(source)).forEach(source -> {
             try {
                 all.addAll(source.plugins(kind));
             } catch (ConfigException e) {
@@ -194,8 +215,9 @@ public final class Plugins {
         return only(found);
     }
 
-    private static boolean isShippedFormats(PluginSource source) {
-        return source instanceof PluginFolder folder && folder.name().equals("schema-formats");
+    private static boolean isLarge(PluginSource source) {
+        return source instanceof PluginFolder folder
+                && Set.of("schema-formats", "objects-s3").contains(folder.name());
     }
 
     private Stream<PluginSource> sources() {

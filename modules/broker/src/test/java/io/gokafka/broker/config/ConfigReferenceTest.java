@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.broker.config.ConfigReference.Section;
+import io.gokafka.broker.feature.backups.BackupsFeature;
 import io.gokafka.broker.feature.balance.BalanceSettings;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
@@ -155,6 +156,8 @@ class ConfigReferenceTest {
         sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
         sections.add(new Section("Schema registry", SchemaKeys.ALL));
         sections.add(new Section("Links", LinksFeature.KEYS));
+        sections.add(new Section("Backups", BackupsFeature.KEYS));
+        sections.add(new Section("Object store `s3`", plugins.objectStore("s3").settings()));
         sections.add(new Section(
                 "Transport `grpc`: the native API", plugins.transport("grpc").settings()));
         sections.add(new Section(

@@ -14,6 +14,7 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.CreateBackup;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeBalance;
@@ -45,6 +46,7 @@ import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.ProbeFeature;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.feature.backups.BackupsFeature;
 import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
@@ -188,6 +190,14 @@ final class FeaturesTest {
         commitOffset(1);
         assertEquals(200, http("/metrics").status());
         assertMissing(new DescribeQueues());
+    }
+
+    @Test
+    void aBrokerWithoutBackupsServesItsStatus() {
+        start(without(BackupsFeature.class));
+
+        assertEquals(Optional.empty(), ask(new DescribeStatus()).backups());
+        assertMissing(new CreateBackup(false));
     }
 
     @Test

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Whole brokers in this process, and a source in memory that they can link to. */
@@ -52,6 +53,11 @@ final class LinkedBrokers implements AutoCloseable {
     }
 
     LinkedBrokers(Path folder, int count, Map<String, String> more) {
+        this(folder, count, _ -> more);
+    }
+
+    /** With settings by the broker's id. */
+    LinkedBrokers(Path folder, int count, Function<String, Map<String, String>> more) {
         InMemorySourceProvider.register(address, source);
         contact = new SourceContact(
                 List.of(address), Map.of(SourceSettings.PLUGIN, "memory", "sasl.password", "open-sesame"));
@@ -67,7 +73,7 @@ final class LinkedBrokers implements AutoCloseable {
                     "shutdown-timeout", "0ms",
                     "link-sync-interval", "100ms",
                     "audit-log", "audit.log"));
-            settings.putAll(more);
+            settings.putAll(more.apply("node" + i));
             settings.put(IdentityKeys.ID.name(), "node" + i);
             if (i > 0) {
                 settings.put(

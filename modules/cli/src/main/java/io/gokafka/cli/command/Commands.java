@@ -3,6 +3,13 @@ package io.gokafka.cli.command;
 import io.gokafka.cli.args.Flag;
 import io.gokafka.cli.args.FlagAliases;
 import io.gokafka.cli.args.Suggestions;
+import io.gokafka.cli.command.backups.BackupsCancelRestoreCommand;
+import io.gokafka.cli.command.backups.BackupsCreateCommand;
+import io.gokafka.cli.command.backups.BackupsListCommand;
+import io.gokafka.cli.command.backups.BackupsRestoreCommand;
+import io.gokafka.cli.command.backups.BackupsResumeRetentionCommand;
+import io.gokafka.cli.command.backups.BackupsStatusCommand;
+import io.gokafka.cli.command.backups.BackupsVerifyCommand;
 import io.gokafka.cli.command.brokers.BrokersAlterCommand;
 import io.gokafka.cli.command.brokers.BrokersBalanceCommand;
 import io.gokafka.cli.command.brokers.BrokersDescribeCommand;
@@ -153,6 +160,13 @@ public final class Commands {
             new CommandSpec("brokers drain", "ID", "move leadership off a broker for its maintenance, or end that"),
             new CommandSpec("brokers raise-level", "[LEVEL]", "finish an upgrade: raise a held feature level for good"),
             new CommandSpec("brokers remove", "ID", "decommission a broker, or cancel that"),
+            new CommandSpec("backups create", "", "make a backup of the running cluster"),
+            new CommandSpec("backups list", "", "list the backups in an object store"),
+            new CommandSpec("backups status", "", "show the last backup, and a running backup or restore"),
+            new CommandSpec("backups verify", "BACKUP", "read and check every object of a backup"),
+            new CommandSpec("backups restore", "BACKUP", "restore a cluster or some topics, with the same offsets"),
+            new CommandSpec("backups cancel-restore", "", "end a running restore, and delete its topics"),
+            new CommandSpec("backups resume-retention", "", "let retention delete the old records of restored topics"),
             new CommandSpec("links check", "", "show what a link would copy from another cluster, and what not"),
             new CommandSpec("links create", "NAME", "copy another cluster's topics here, with the same offsets"),
             new CommandSpec("links list", "", "list the links"),
@@ -251,6 +265,13 @@ public final class Commands {
             case "brokers drain" -> new BrokersDrainCommand();
             case "brokers raise-level" -> new BrokersRaiseLevelCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
+            case "backups create" -> new BackupsCreateCommand();
+            case "backups list" -> new BackupsListCommand();
+            case "backups status" -> new BackupsStatusCommand();
+            case "backups verify" -> new BackupsVerifyCommand();
+            case "backups restore" -> new BackupsRestoreCommand();
+            case "backups cancel-restore" -> new BackupsCancelRestoreCommand();
+            case "backups resume-retention" -> new BackupsResumeRetentionCommand();
             case "links check" -> new LinksCheckCommand();
             case "links create" -> new LinksCreateCommand();
             case "links list" -> new LinksListCommand();

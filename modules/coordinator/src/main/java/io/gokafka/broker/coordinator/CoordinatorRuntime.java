@@ -90,10 +90,7 @@ public final class CoordinatorRuntime<C extends Coordinator> {
 
     /** The coordinator of a key, if it is on this broker and may take requests. */
     public Optional<C> find(String key) {
-        return partitionOf(key)
-                .flatMap(partition -> hosted.find(topic(), partition))
-                .filter(p -> p.replica().isLeader() && p.replica().hasBegun())
-                .flatMap(this::coordinatorOf);
+        return partitionOf(key).flatMap(this::leading);
     }
 
     /**
@@ -108,6 +105,19 @@ public final class CoordinatorRuntime<C extends Coordinator> {
                                 "this broker does not coordinate " + describe(key) + ": find its coordinator first",
                                 leaderOf(key).flatMap(directory::broker))
                         .toException());
+    }
+
+    /** The coordinator of a partition that this broker leads. Throws {@code NOT_COORDINATOR} otherwise. */
+    public C requirePartition(int partition) {
+        return leading(partition)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.NOT_COORDINATOR, "the leader of " + topic() + "-" + partition + " has changed"));
+    }
+
+    private Optional<C> leading(int partition) {
+        return hosted.find(topic(), partition)
+                .filter(p -> p.replica().isLeader() && p.replica().hasBegun())
+                .flatMap(this::coordinatorOf);
     }
 
     /** The broker that coordinates a key. Empty while the topic does not exist, or the key's partition has no known leader. */

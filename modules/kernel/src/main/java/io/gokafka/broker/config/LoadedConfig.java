@@ -88,6 +88,13 @@ public final class LoadedConfig {
                                 advice));
     }
 
+    /** Whether any source sets a key that begins with a prefix, such as {@code object-store.s3.}. */
+    public boolean hasKeyUnder(String prefix) {
+        String variable = EnvironmentNames.of(ConfigKey.text(prefix, "", ""));
+        return merged(List.of()).keySet().stream().anyMatch(key -> key.startsWith(prefix))
+                || environment.keySet().stream().anyMatch(name -> name.startsWith(variable));
+    }
+
     /** Where a key's value came from, for people; empty when it has its default. */
     public Optional<String> origin(ConfigKey<?> key) {
         return Optional.ofNullable(merged(List.of(key)).get(key.name())).map(Entry::origin);

@@ -57,6 +57,7 @@ final class Agenda {
         seen = image;
         if (!image.balance().drained().equals(before.balance().drained()) // other leaders are preferred now
                 || image.level() != before.level()
+                || !image.backups().pausedTopics().equals(before.backups().pausedTopics())
                 || !image.brokerConfigs().equals(before.brokerConfigs())) {
             image.topics().values().forEach(topic -> addAll(topic, next));
         }

@@ -36,6 +36,7 @@ import java.util.UUID;
  * @param links the links to other clusters, and their topics
  * @param deletedTopics the topics that were deleted last. A topic that is merely missing may have been lost with the metadata
  * @param brokerConfigs the settings of running brokers
+ * @param backups the backups and restores
  */
 public record ClusterImage(
         List<ClusterRecord.BrokerRegistered> brokers,
@@ -53,7 +54,8 @@ public record ClusterImage(
         List<DescribeThrottles.Throttle> throttles,
         LinksImage links,
         Set<UUID> deletedTopics,
-        BrokerConfigs brokerConfigs) {
+        BrokerConfigs brokerConfigs,
+        BackupsImage backups) {
 
     /** Before anything is known. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
@@ -81,7 +83,8 @@ public record ClusterImage(
                 List.of(),
                 LinksImage.EMPTY,
                 Set.of(),
-                BrokerConfigs.NONE);
+                BrokerConfigs.NONE,
+                BackupsImage.EMPTY);
     }
 
     /**
@@ -235,7 +238,29 @@ public record ClusterImage(
             known.keySet().removeAll(Set.of("compression.type", "max.decompressed.message.bytes"));
             return known;
         }
-        return topic.isInternal() ? topic.configs() : brokerConfigs.under(topic.configs(), Optional.of(broker));
+        Map<String, String> configs =
+                topic.isInternal() ? topic.configs() : brokerConfigs.under(topic.configs(), Optional.of(broker));
+        if (!isRestoring(topic.id()) && !backups.pausedTopics().contains(topic.id())) {
+            return configs;
+        }
+        Map<String, String> paused = new HashMap<>(configs);
+        paused.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
+        return paused;
+    }
+
+    /** Whether a topic belongs to the running restore; cheap. */
+    public boolean isRestoring(UUID topic) {
+        ClusterRecord.CopySet copy = links.copies().get(topic);
+        return copy != null && backups.isRunning(copy.link());
+    }
+
+    /** Keeps clients from a topic that is not whole yet. Throws {@code NO_LEADER}, after which all clients try again. */
+    public void refuseIfRestoring(Topic topic) {
+        if (isRestoring(topic.id())) {
+            throw new RequestException(
+                    ErrorCode.NO_LEADER,
+                    "topic '" + topic.name() + "' is being restored; 'gokafka backups status' shows the progress");
+        }
     }
 
     /** The rack of a member. */

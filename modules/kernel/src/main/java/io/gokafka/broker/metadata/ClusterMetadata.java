@@ -292,7 +292,7 @@ public final class ClusterMetadata implements AutoCloseable {
     }
 
     /**
-     * Creates a topic as a read-only copy. Fails when the link is deleted, or has had a topic of this name.
+     * Creates a topic as a read-only copy. Fails when the link or the restore has ended, or has had a topic of this name.
      *
      * @param sourceTopic the topic's id at the source, if it has one
      */

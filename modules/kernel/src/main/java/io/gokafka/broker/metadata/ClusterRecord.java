@@ -2,8 +2,11 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.Backup;
+import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
@@ -274,6 +277,53 @@ public sealed interface ClusterRecord {
         /** The same copy in another state, with another outcome. */
         public CopySet withState(CopyState next, String text) {
             return new CopySet(topic, name, link, sourceTopic, next, resumes, acceptedGaps, text);
+        }
+    }
+
+    /** A record of backups. {@link BackupsImage} applies these. */
+    sealed interface BackupRecord extends ClusterRecord {}
+
+    /**
+     * Which backups were asked for, and how they have ended.
+     *
+     * @param askedTicket counts the requests for a backup
+     * @param fullTicket the last request for a full backup
+     * @param answeredTicket the backups of all requests up to this one have ended
+     * @param goodTicket the last good backup began after all requests up to this one
+     * @param store the URL of the store that the next three components are about
+     * @param problem why the last backup has failed; empty after a good backup
+     * @param failedAt when the last backup has failed, in milliseconds since 1970
+     */
+    record BackupsSet(
+            long askedTicket,
+            long fullTicket,
+            long answeredTicket,
+            long goodTicket,
+            String store,
+            Optional<Backup> last,
+            String problem,
+            long failedAt)
+            implements BackupRecord {
+        /** Before the first backup. */
+        public static final BackupsSet NONE = new BackupsSet(0, 0, 0, 0, "", Optional.empty(), "", 0);
+    }
+
+    /**
+     * The cluster's one restore. While the restore runs, each of its topics has a {@link CopySet} with the restore's id in the place of a link's.
+     *
+     * @param request names the backup by its id
+     * @param notes what a finished restore has left out
+     */
+    record RestoreSet(RestoreBackup request, DescribeBackups.Stage stage, List<String> notes) implements BackupRecord {
+        public RestoreSet {
+            notes = List.copyOf(notes);
+        }
+    }
+
+    /** Retention deletes nothing of these topics from now on, or works again. */
+    record RetentionPaused(List<UUID> topics, boolean isPaused) implements BackupRecord {
+        public RetentionPaused {
+            topics = List.copyOf(topics);
         }
     }
 

@@ -162,6 +162,7 @@ final class ClusterRecordCodec {
             case ClusterRecord.ThrottleSet r -> ThrottleRecords.write(r, out);
             case BalanceRecord r -> BalanceCodec.write(r, out);
             case ClusterRecord.LinkRecord r -> LinksCodec.write(r, out);
+            case ClusterRecord.BackupRecord r -> BackupsCodec.write(r, out);
             case ClusterRecord.AclsChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.UserChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.QuotasChanged r -> SecurityCodec.write(r, out);
@@ -203,6 +204,9 @@ final class ClusterRecordCodec {
             case MARKS_CHANGED -> LinksCodec.readMarks(in);
             case LINK_DELETED -> new ClusterRecord.LinkDeleted(readUuid(in));
             case COPY_SET -> LinksCodec.readCopy(in);
+            case BACKUPS_SET -> BackupsCodec.readBackups(in);
+            case RESTORE_SET -> BackupsCodec.readRestore(in);
+            case RETENTION_PAUSED -> BackupsCodec.readPause(in);
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);
             case USER_CHANGED -> SecurityCodec.readUser(in, false);
             case USER_CHANGED_V2 -> SecurityCodec.readUser(in, true);
@@ -254,6 +258,21 @@ final class ClusterRecordCodec {
             voters.add(readIds(in));
         }
         return voters;
+    }
+
+    static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {
+        out.writeInt(texts.size());
+        for (String text : texts) {
+            out.writeUTF(text);
+        }
+    }
+
+    static List<String> readTexts(DataInputStream in) throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (int left = StoredInput.count(in); left > 0; left--) {
+            texts.add(in.readUTF());
+        }
+        return texts;
     }
 
     static void writeUuid(DataOutputStream out, UUID id) throws IOException {

@@ -67,6 +67,7 @@ public final class ClusterState implements ReplicatedState {
     private List<UUID> fenced = List.of();
     private List<DescribeThrottles.Throttle> throttles = List.of();
     private BrokerConfigs brokerConfigs = BrokerConfigs.NONE;
+    private BackupsImage backups = BackupsImage.EMPTY;
     private FeatureLevel level = FeatureLevel.BASE;
     private @Nullable ClusterSecret secret;
     private long nextProducerId;
@@ -112,7 +113,8 @@ public final class ClusterState implements ReplicatedState {
                     throttles,
                     links.view(),
                     deleted.view(),
-                    brokerConfigs);
+                    brokerConfigs,
+                    backups);
             published = image;
         }
         return image;
@@ -160,6 +162,7 @@ public final class ClusterState implements ReplicatedState {
             }
             case BalanceRecord r -> balance.apply(r);
             case ClusterRecord.LinkRecord r -> links.apply(r);
+            case ClusterRecord.BackupRecord r -> backups = backups.after(r);
             case SecretSet r -> secret = r.secret();
             case GroupConfigured r -> groupConfigs.apply(r);
             case ClusterRecord.ThrottleSet r -> throttles = ThrottleRecords.apply(throttles, r.throttle());
@@ -177,6 +180,7 @@ public final class ClusterState implements ReplicatedState {
             topics.remove(name);
             balance.topicDeleted(id);
             links.topicDeleted(id);
+            backups = backups.withoutTopic(id);
             leaders.keySet().removeIf(k -> k.topic().equals(id));
         }
     }
@@ -221,6 +225,7 @@ public final class ClusterState implements ReplicatedState {
                 .forEach(owner -> records.add(new ClusterRecord.BrokerConfigured(owner, brokerConfigs.setFor(owner))));
         records.addAll(balance.records());
         records.addAll(links.records());
+        records.addAll(backups.records());
 
         records.addAll(security.records());
         racks.forEach((broker, rack) -> records.add(new ClusterRecord.RackSet(broker, Optional.of(rack))));
@@ -249,6 +254,7 @@ public final class ClusterState implements ReplicatedState {
         throttles = List.of();
         balance.clear();
         links.clear();
+        backups = BackupsImage.EMPTY;
         deleted.clear();
         security.clear();
         racks.clear();

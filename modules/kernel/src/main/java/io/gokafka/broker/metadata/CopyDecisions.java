@@ -21,7 +21,7 @@ final class CopyDecisions {
             ClusterState state, UUID link, Optional<UUID> sourceTopic, Decision<TopicCreated> created) {
         LinksImage links = state.view().links();
         TopicCreated topic = created.answer();
-        if (links.link(link).isEmpty()) {
+        if (links.link(link).isEmpty() && !state.view().backups().isRunning(link)) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "the link of topic '" + topic.name() + "' has been deleted");
         }
@@ -46,8 +46,15 @@ final class CopyDecisions {
                 .orElseGet(() -> Decision.unchanged(new CreatePartitions.Result()));
     }
 
+    static void refuseWhileRestoring(ClusterImage image, String topic, String advice) {
+        if (image.topic(topic).filter(found -> image.isRestoring(found.id())).isPresent()) {
+            throw new RequestException(ErrorCode.INVALID_REQUEST, "topic '" + topic + "' is being restored: " + advice);
+        }
+    }
+
     /** Refuses a client's change of something that a copy takes from its source. */
     static void refuseChange(ClusterImage image, String topic, String what) {
+        refuseWhileRestoring(image, topic, "change " + what + " after the restore");
         if (image.topic(topic)
                 .filter(found -> image.links().isReadOnly(found.id()))
                 .isPresent()) {

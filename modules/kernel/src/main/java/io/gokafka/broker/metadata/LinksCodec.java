@@ -1,8 +1,10 @@
 package io.gokafka.broker.metadata;
 
 import static io.gokafka.broker.metadata.ClusterRecordCodec.readConfigs;
+import static io.gokafka.broker.metadata.ClusterRecordCodec.readTexts;
 import static io.gokafka.broker.metadata.ClusterRecordCodec.readUuid;
 import static io.gokafka.broker.metadata.ClusterRecordCodec.writeConfigs;
+import static io.gokafka.broker.metadata.ClusterRecordCodec.writeTexts;
 import static io.gokafka.broker.metadata.ClusterRecordCodec.writeUuid;
 
 import io.gokafka.api.HostPort;
@@ -140,20 +142,5 @@ final class LinksCodec {
                 in.readInt(),
                 hasFlags && in.readBoolean(),
                 hasFlags && in.readBoolean());
-    }
-
-    private static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {
-        out.writeInt(texts.size());
-        for (String text : texts) {
-            out.writeUTF(text);
-        }
-    }
-
-    private static List<String> readTexts(DataInputStream in) throws IOException {
-        List<String> texts = new ArrayList<>();
-        for (int left = StoredInput.count(in); left > 0; left--) {
-            texts.add(in.readUTF());
-        }
-        return texts;
     }
 }

@@ -40,6 +40,9 @@ enum RecordKind {
     MARKS_CHANGED(37, 1, FeatureLevel.STANDBY),
     /** Has the value of {@link #LINK_SET}, for a link that skips schemas. */
     LINK_SET_V2(32, 2, FeatureLevel.STANDBY),
+    BACKUPS_SET(38, 1, FeatureLevel.BACKUPS),
+    RESTORE_SET(39, 1, FeatureLevel.BACKUPS),
+    RETENTION_PAUSED(40, 1, FeatureLevel.BACKUPS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

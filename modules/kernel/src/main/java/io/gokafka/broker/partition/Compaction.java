@@ -43,6 +43,7 @@ final class Compaction {
     private final PartitionServices services;
     private final boolean canCompact;
     private final LongSupplier dueOffset;
+    private final LogPins pins;
     private final ReentrantLock cleaning = new ReentrantLock();
     private volatile boolean closed;
     private volatile boolean waitsForSpace;
@@ -57,7 +58,9 @@ final class Compaction {
             StateTracker tracker,
             PartitionServices services,
             boolean canCompact,
-            LongSupplier dueOffset) {
+            LongSupplier dueOffset,
+            LogPins pins) {
+        this.pins = pins;
         this.replica = replica;
         this.tracker = tracker;
         this.services = services;
@@ -173,7 +176,8 @@ final class Compaction {
         cleaning.lock();
         try {
             long to = closed ? NOTHING : target();
-            if (to <= compacted()) {
+            CompactionMark mark = tracker.compactionMark();
+            if (to <= compacted() || !pins.allowCompactionTo(mark)) {
                 return false;
             }
             PartitionLog log = replica.log();
@@ -183,11 +187,11 @@ final class Compaction {
                     new LogCleaner.Limits(keyBytes, segmentBytes, this::leavesReserve),
                     () -> closed
                             || stopped.getAsBoolean()
+                            || !pins.allowCompactionTo(mark)
                             || !services.freeSpace().hasFreeSpace());
             if (!cleaner.hasSpace(to)) {
                 return false;
             }
-            CompactionMark mark = tracker.compactionMark();
             long compactedTo = compactedOffset();
             tracker.forgetCompacted(compactedTo, mark);
             boolean more = cleaner.round(mark, to, tracker.transactions().toCompact(compactedTo, mark));
@@ -228,9 +232,14 @@ final class Compaction {
     /** Stops the running round, and prevents further rounds. */
     void close() {
         closed = true;
-        cleaning.lock(); // waits for the running round to stop
+        awaitRound();
+    }
+
+    /** Waits for the end of the running round. */
+    void awaitRound() {
+        cleaning.lock();
         try {
-            LOG.log(Level.DEBUG, "{0} is not compacted any more", replica.id());
+            LOG.log(Level.DEBUG, "{0} is not being compacted", replica.id());
         } finally {
             cleaning.unlock();
         }

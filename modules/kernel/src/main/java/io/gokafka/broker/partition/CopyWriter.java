@@ -47,6 +47,11 @@ public final class CopyWriter {
         return positions.isPromoted() ? tracker.copyHistory().flatMap(CopyHistory::seal) : Optional.empty();
     }
 
+    /** Whether the promotion has begun in this replica's log, so that only {@link #promote} can go on. */
+    public boolean isSealed() {
+        return tracker.copyHistory().flatMap(CopyHistory::seal).isPresent();
+    }
+
     /** The offset after the last committed one that came from the source. */
     public long copiedEnd() {
         long committed = replica.highWatermark().offset();

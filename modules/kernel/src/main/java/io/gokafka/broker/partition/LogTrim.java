@@ -14,9 +14,11 @@ import io.gokafka.api.storage.Snapshot;
 final class LogTrim {
     private final Replica replica;
     private final StateTracker tracker;
+    private final LogPins pins;
     private volatile long allowedByLeader;
 
-    LogTrim(Replica replica, StateTracker tracker) {
+    LogTrim(Replica replica, StateTracker tracker, LogPins pins) {
+        this.pins = pins;
         this.replica = replica;
         this.tracker = tracker;
     }
@@ -30,7 +32,7 @@ final class LogTrim {
     void run() {
         PartitionLog log = replica.log();
         LogBounds bounds = log.bounds();
-        long start = Math.max(tracker.logStart(), allowedByLeader);
+        long start = Math.max(pins.trimmableBelow(tracker.logStart()), allowedByLeader);
         if (start <= bounds.startOffset()) {
             return;
         }

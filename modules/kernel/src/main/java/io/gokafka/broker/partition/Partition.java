@@ -36,6 +36,7 @@ public final class Partition implements HostedPartition {
     private final LogTrim trim;
     private final Compaction compaction;
     private final CopyWriter copy;
+    private final LogPins pins;
     private volatile TopicConfig config;
 
     private Partition(
@@ -50,12 +51,13 @@ public final class Partition implements HostedPartition {
         this.services = services;
         this.config = config;
         this.trim = observed.trim;
+        this.pins = observed.pins;
         this.copy = new CopyWriter(name, replica, tracker, services);
         this.writer = new PartitionWriter(name, replica, tracker, services, () -> this.config, copy);
         this.reader = new PartitionReader(replica, tracker, services.clock());
         this.reader.delayBy(config.timestamps().deliveryDelayMillis());
         this.deletion = new RecordDeletion(replica, tracker, services);
-        this.compaction = new Compaction(replica, tracker, services, canCompact, this::dueOffset);
+        this.compaction = new Compaction(replica, tracker, services, canCompact, this::dueOffset, pins);
     }
 
     /**
@@ -88,7 +90,7 @@ public final class Partition implements HostedPartition {
     }
 
     /** Wires up the replica, the tracker that observes its log, and the log's trimming, which refer to each other. */
-    private record Observation(Replica replica, StateTracker tracker, LogTrim trim) {
+    private record Observation(Replica replica, StateTracker tracker, LogTrim trim, LogPins pins) {
         static Observation of(LogId id, ReplicaStore store, PartitionServices services, TableBudget.Share budget) {
             Observation[] made = new Observation[1];
             SnapshotSaver saver = new SnapshotSaver(
@@ -99,7 +101,8 @@ public final class Partition implements HostedPartition {
                     store.log(), store.snapshots(), services.clock(), saver, budget, services.unsaved());
             Replica replica = Replica.create(
                     id, SimpleReplicaStore.withLog(store, new ObservedLog(store.log(), tracker)), services.freeSpace());
-            made[0] = new Observation(replica, tracker, new LogTrim(replica, tracker));
+            LogPins pins = new LogPins(services.freeSpace());
+            made[0] = new Observation(replica, tracker, new LogTrim(replica, tracker, pins), pins);
             return made[0];
         }
     }
@@ -122,6 +125,14 @@ public final class Partition implements HostedPartition {
     /** For the link that copies into this partition. */
     public CopyWriter copy() {
         return copy;
+    }
+
+    /** Pins the leader's log for a backup. The caller closes the pin. */
+    public LogPin pin() {
+        LogPin pin =
+                new LogPin(replica, tracker, compaction, pins, Math.min(config.maxBatchBytes(), CopiedBatch.MAX_BYTES));
+        pins.add(pin);
+        return pin;
     }
 
     /** The settings of the partition's topic. */

@@ -66,7 +66,9 @@ public enum FeatureLevel {
      * Links copy schemas, queues and the settings of groups, and mark what they have copied. Schemas have GUIDs and metadata. {@code
      * storage=rocksdb} creates a shared log.
      */
-    STANDBY(13, Map.of());
+    STANDBY(13, Map.of()),
+    /** The metadata has the state of backups and restores. */
+    BACKUPS(14, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

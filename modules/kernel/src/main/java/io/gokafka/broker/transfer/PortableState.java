@@ -5,6 +5,8 @@ import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Session;
+import java.util.Map;
 
 /**
  * One kind of a feature's state that can go to another cluster. The state has parts, such as one for each group.
@@ -20,6 +22,19 @@ public interface PortableState<S> {
     /** The name of a state's only or first part. */
     String WHOLE = "";
 
+    /** The broker itself as a reader, with all rights. {@link RequestContext#LOCAL} has none where security is required. */
+    RequestContext BROKER = RequestContext.LOCAL.with(new Session() {
+        @Override
+        public String user() {
+            return "broker";
+        }
+
+        @Override
+        public boolean isBroker() {
+            return true;
+        }
+    });
+
     /** Gives the parts that another cluster has exported. */
     interface Exported {
         /** What {@link PortableState#export} has returned for a part. */
@@ -34,6 +49,16 @@ public interface PortableState<S> {
 
     /** A part as bytes, as far as the reader has the rights. Later versions must go on reading these bytes. For any broker. */
     byte[] export(String part, RequestContext reader) throws InterruptedException;
+
+    /** Where the parts are now. */
+    default StateLayout layout() {
+        return new StateLayout.Whole();
+    }
+
+    /** Of {@link StateLayout.Positions}: all parts in a partition that this broker leads, from confirmed state. */
+    default Map<String, byte[]> exportPartition(int partition) throws InterruptedException {
+        throw new RequestException(ErrorCode.INVALID_REQUEST, "no internal topic has the state " + kind());
+    }
 
     /** Makes a value of exported bytes. Throws a {@link RuntimeException} when the bytes are malformed. */
     S read(String part, Exported exported) throws InterruptedException;

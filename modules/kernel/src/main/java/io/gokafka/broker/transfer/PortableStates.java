@@ -81,7 +81,8 @@ public final class PortableStates {
         return gate;
     }
 
-    private PortableState<?> named(String kind) {
+    /** The state of a kind. Throws {@code UNSUPPORTED} when no feature has that kind. */
+    public PortableState<?> named(String kind) {
         PortableState<?> state = byKind.get(kind);
         if (state == null) {
             throw new RequestException(

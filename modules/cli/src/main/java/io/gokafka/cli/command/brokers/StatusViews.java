@@ -3,6 +3,7 @@ package io.gokafka.cli.command.brokers;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.cli.command.backups.BackupViews;
 import io.gokafka.cli.command.groups.QueueViews;
 import io.gokafka.cli.command.links.LinkViews;
 import io.gokafka.cli.command.topics.MoveViews;
@@ -46,6 +47,7 @@ final class StatusViews {
                         status.balance()
                                         .map(balance -> "Balance:    " + BalanceViews.summary(balance) + "\n")
                                         .orElse("")
+                                + BackupViews.statusLine(status.backups())
                                 + LinkViews.statusLines(status.links())
                                 + setAside(status.brokers()),
                         brokers(status.brokers()),
@@ -118,6 +120,7 @@ final class StatusViews {
                 .field("underReplicated", counts.underReplicated())
                 .field("groups", counts.groups());
         status.balance().ifPresent(balance -> BalanceViews.json(json.name("balance"), balance));
+        status.backups().ifPresent(backups -> BackupViews.json(json.name("backups"), backups));
         if (!status.links().isEmpty()) {
             LinkViews.json(json.name("links"), status.links());
         }

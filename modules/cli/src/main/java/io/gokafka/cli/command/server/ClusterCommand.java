@@ -21,6 +21,8 @@ import io.gokafka.cli.local.LocalCluster;
 import io.gokafka.cli.local.Node;
 import io.gokafka.cli.local.Ports;
 import io.gokafka.cli.text.Table;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,7 +175,7 @@ public final class ClusterCommand implements Command {
         }
     }
 
-    private List<String> further(Terminal terminal, Settings common) {
+    private List<String> further(Terminal terminal, Settings common) throws IOException {
         NameValue.parse("--set", settings); // a mistake is told once, not by each broker
         List<String> arguments = new ArrayList<>();
         if (config != null) {
@@ -185,8 +187,26 @@ public final class ClusterCommand implements Command {
         if (!common.isSet(MonitoringKeys.CONSOLE) && common.get(SecurityKeys.MODE) == SecurityMode.OFF) {
             arguments.addAll(List.of("--set", "console=loopback")); // the client ports on loopback allow as much
         }
+        if (!common.values().containsKey("object-store")
+                && terminal.variable("GOKAFKA_OBJECT_STORE").isEmpty()
+                && hasFolderStore()) {
+            arguments.addAll(List.of(
+                    "--set",
+                    "object-store="
+                            + Files.createDirectories(dataDir.resolve("backups"))
+                                    .toAbsolutePath()
+                                    .normalize()
+                                    .toUri()));
+        }
         settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
         return arguments;
+    }
+
+    private static boolean hasFolderStore() {
+        return Installation.current()
+                .home()
+                .filter(home -> Files.isDirectory(home.resolve("plugins/objects-file")))
+                .isPresent();
     }
 
     private static void tell(

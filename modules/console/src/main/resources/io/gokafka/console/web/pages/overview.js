@@ -19,6 +19,11 @@ function Balance({ activity, left }) {
   return html`<p>${`Balance: ${activity}${work}${estimate}.`}</p>`;
 }
 
+function Backups({ store, interval, last, time }) {
+  const newest = last ? `Last backup: ${last.id}, ${span(Math.max(0, time - last.time) / 1000)} ago, ${bytes(last.bytes)}.` : 'There is no backup yet.';
+  return html`<p>${`${newest} Store: ${store}. ${interval > 0 ? `Every ${span(interval / 1000)}.` : 'No backups are scheduled.'}`}</p>`;
+}
+
 function LinkTable({ links }) {
   return html`<${Table} label="Links" rows=${links} columns=${[
     ['Link', link => link.name],
@@ -40,7 +45,7 @@ const Named = ({ groups = [], transactions = [] } = {}) => [
   ...transactions.map(name => html` <a href=${path`#/transactions/${name}`}>Show transaction ${visible(name)}.</a>`),
 ];
 
-function Cluster({ attention, balance, brokers, concerns, counts, history, links, moving, ...rest }) {
+function Cluster({ attention, backups, balance, brokers, concerns, counts, history, links, moving, ...rest }) {
   const up = brokers.filter(broker => broker.info.alive).length;
   return html`
     ${attention.length ? html`
@@ -62,6 +67,7 @@ function Cluster({ attention, balance, brokers, concerns, counts, history, links
       <${Chart} title="Bytes out" points=${history.bytesOut} format=${byteRate} />
     </div>
     <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} />${balance && html`<${Balance} ...${balance} />`}<//>
+    ${backups?.store && html`<${Section} title="Backups"><${Backups} ...${backups} time=${rest.time} /><//>`}
     ${links?.length > 0 && html`<${Section} title="Links"><${LinkTable} links=${links} /><//>`}
     ${moving > 0 && html`<${Moves} ...${rest} />`}`;
 }

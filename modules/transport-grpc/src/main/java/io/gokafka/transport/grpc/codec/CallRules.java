@@ -9,6 +9,7 @@ import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterSchemaConfig;
 import io.gokafka.api.request.AlterSchemaMode;
 import io.gokafka.api.request.AlterThrottle;
+import io.gokafka.api.request.CancelRestore;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CheckSchema;
@@ -17,6 +18,7 @@ import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
 import io.gokafka.api.request.CopyOffsets;
+import io.gokafka.api.request.CreateBackup;
 import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DeleteRecords;
@@ -25,13 +27,16 @@ import io.gokafka.api.request.DrainBroker;
 import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.EndTransaction;
+import io.gokafka.api.request.ExportPartition;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindObject;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinTransaction;
+import io.gokafka.api.request.ListBackups;
 import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
@@ -46,10 +51,14 @@ import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.ReportStalledPartitions;
 import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.ResumeRetention;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncLinkSchemas;
+import io.gokafka.api.request.UploadLog;
+import io.gokafka.api.request.VerifyBackup;
 import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.request.WriteMarkers;
@@ -107,7 +116,13 @@ final class CallRules {
             RaiseFeatureLevel.class,
             RegisterSchema.class,
             ReportLeaders.class,
-            WriteMarkers.class);
+            WriteMarkers.class,
+            CreateBackup.class,
+            VerifyBackup.class,
+            RestoreBackup.class,
+            CancelRestore.class,
+            ResumeRetention.class,
+            ExportPartition.class);
 
     private CallRules() {}
 
@@ -137,6 +152,13 @@ final class CallRules {
                 || request instanceof VerifyLink
                 || request instanceof SyncLinkSchemas) {
             return usual.multipliedBy(60); // the broker waits for the source
+        }
+        if (request instanceof ListBackups
+                || request instanceof VerifyBackup
+                || request instanceof RestoreBackup
+                || request instanceof UploadLog
+                || request instanceof FindObject) {
+            return usual.multipliedBy(60); // the broker waits for the object store
         }
         if (request instanceof RemoveBroker remove && !remove.cancel()) {
             return usual.multipliedBy(60); // the broker's replicas are copied to other brokers first

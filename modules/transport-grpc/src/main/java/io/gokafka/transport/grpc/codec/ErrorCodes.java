@@ -49,6 +49,7 @@ public final class ErrorCodes {
                     UNKNOWN_PRODUCER,
                     UNKNOWN_USER,
                     UNKNOWN_LINK,
+                    UNKNOWN_BACKUP,
                     UNKNOWN_TRANSACTIONAL_ID -> Status.Code.NOT_FOUND;
             case INVALID_SUBJECT, INVALID_SCHEMA -> Status.Code.INVALID_ARGUMENT;
             case INCOMPATIBLE_SCHEMA,
@@ -67,6 +68,7 @@ public final class ErrorCodes {
                     NOT_COORDINATOR,
                     GROUP_NOT_EMPTY,
                     SOURCE_FAILED,
+                    OBJECT_STORE_FAILED,
                     CLUSTER_MISMATCH,
                     FENCED_TERM,
                     UNKNOWN_TERM,

@@ -8,6 +8,7 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.SyncGroup;
+import io.gokafka.transport.grpc.proto.BackupsGrpc;
 import io.gokafka.transport.grpc.proto.BalanceGrpc;
 import io.gokafka.transport.grpc.proto.ClusterGrpc;
 import io.gokafka.transport.grpc.proto.GroupsGrpc;
@@ -46,6 +47,7 @@ public final class Mappings {
     private static final Set<Class<?>> WITHOUT_RPC = Set.of(JoinGroup.class, SyncGroup.class, ClassicHeartbeat.class);
 
     static final List<ServiceDescriptor> SERVICES = List.of(
+            BackupsGrpc.getServiceDescriptor(),
             BalanceGrpc.getServiceDescriptor(),
             ClusterGrpc.getServiceDescriptor(),
             GroupsGrpc.getServiceDescriptor(),

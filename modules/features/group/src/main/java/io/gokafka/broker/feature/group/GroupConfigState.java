@@ -25,6 +25,7 @@ import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.MarkedChanges;
 import io.gokafka.broker.transfer.Marks;
 import io.gokafka.broker.transfer.PortableState;
+import io.gokafka.broker.transfer.StateLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,11 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
         ByteWriter out = new ByteWriter().number(settings.size());
         settings.forEach((name, value) -> out.text(name).text(value));
         return out.toBytes();
+    }
+
+    @Override
+    public StateLayout layout() {
+        return new StateLayout.OfGroups(cluster.image().groupConfigs().keySet());
     }
 
     @Override

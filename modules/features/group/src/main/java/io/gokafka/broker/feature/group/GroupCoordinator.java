@@ -48,6 +48,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Coordinates the groups of one partition of {@code __consumer_offsets}: the driver around the decisions of this
@@ -289,6 +290,13 @@ public final class GroupCoordinator implements Coordinator.Transactional {
 
     CompletableFuture<GroupOffsets> exportOffsets(String name) {
         return query(name, offsets::export);
+    }
+
+    /** The offsets of all groups that have some, at one moment. */
+    CompletableFuture<Map<String, GroupOffsets>> exportAllOffsets() {
+        return ERRORS.translate(() -> operations.readConfirmed(state -> state.groups().stream()
+                .filter(group -> !group.offsets().isEmpty())
+                .collect(Collectors.toMap(Group::name, offsets::export))));
     }
 
     /** {@code admit} runs where the group's changes are ordered, and refuses by throwing. */

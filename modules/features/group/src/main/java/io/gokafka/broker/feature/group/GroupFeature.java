@@ -101,7 +101,7 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
         });
         ClusterCaller cluster = kernel.caller();
         context.states()
-                .add(new OffsetState(cluster, coordinators, context.states().gate(), clock.wall()));
+                .add(new OffsetState(cluster, coordinators, context.states().gate(), recovered, clock.wall()));
         context.states().add(new GroupConfigState(cluster, ConsumerTimes.from(settings), ShareSettings.from(settings)));
         context.provide(GroupUsage.class, new Usage(coordinators, services.timeouts()));
     }

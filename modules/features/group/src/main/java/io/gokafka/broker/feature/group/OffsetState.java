@@ -7,6 +7,7 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
@@ -24,6 +25,7 @@ import io.gokafka.broker.transfer.ImportGate;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
+import io.gokafka.broker.transfer.StateLayout;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +44,15 @@ final class OffsetState implements PortableState<GroupOffsets> {
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private final ImportGate gate;
     private final UnmarkedOffsets unmarked;
+    private final RecoveredOffsets recovered;
 
     OffsetState(
             ClusterCaller cluster,
             CoordinatorRuntime<GroupCoordinator> coordinators,
             ImportGate gate,
+            RecoveredOffsets recovered,
             InstantSource clock) {
+        this.recovered = recovered;
         this.cluster = cluster;
         this.coordinators = coordinators;
         this.gate = gate;
@@ -73,6 +78,26 @@ final class OffsetState implements PortableState<GroupOffsets> {
         Set<TopicPartition> copied = new TreeSet<>(all.copied());
         copied.retainAll(visible.keySet());
         return bytes(visible, copied);
+    }
+
+    @Override
+    public StateLayout layout() {
+        return new StateLayout.Positions(coordinators.topic());
+    }
+
+    @Override
+    public Map<String, byte[]> exportPartition(int partition) throws InterruptedException {
+        Map<String, byte[]> parts = new TreeMap<>();
+        for (Map.Entry<String, GroupOffsets> group : cluster.committed(
+                        coordinators.requirePartition(partition).exportAllOffsets())
+                .entrySet()) {
+            // A restored log does not show a recovery any more.
+            FetchOffsets.Result corrected = cluster.committed(
+                    recovered.correct(new FetchOffsets.Result(group.getValue().offsets(), Set.of())));
+            parts.put(
+                    group.getKey(), bytes(corrected.offsets(), group.getValue().copied()));
+        }
+        return parts;
     }
 
     private GroupOffsets coordinated(String group) throws InterruptedException {

@@ -17,6 +17,7 @@ import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LostBrokersInService;
+import io.gokafka.broker.feature.contract.BackupsReport;
 import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.LinksReport;
@@ -132,6 +133,7 @@ public final class ManagementFeature implements BrokerFeature {
                             kernel.peers(),
                             context.find(BalanceReport.class).orElse(Optional::empty),
                             context.find(LinksReport.class).orElse(List::of),
+                            context.find(BackupsReport.class).orElse(Optional::empty),
                             context.find(QueueUsage.class).orElse(List::of),
                             clock),
                     meters.isOn());

@@ -70,7 +70,7 @@ final class RegistryState implements PortableState<RegistryContent> {
         if (equal.size() > MAX_REMEMBERED) {
             equal.clear();
         }
-        RegistryContent here = RegistryExport.read(name -> export.export(name, RequestContext.LOCAL), Long.MAX_VALUE);
+        RegistryContent here = RegistryExport.read(name -> export.export(name, BROKER), Long.MAX_VALUE);
         RegistryImport.Leader steps = change -> {
             store(
                     new ImportState(kind(), part, change.toBytes(), List.of(), terms.term(), terms.round()),

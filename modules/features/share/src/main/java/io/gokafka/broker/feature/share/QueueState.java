@@ -25,6 +25,7 @@ import io.gokafka.broker.transfer.ImportGate;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
+import io.gokafka.broker.transfer.StateLayout;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,22 +71,50 @@ record QueueState(
     @Override
     public byte[] export(String group, RequestContext reader) throws InterruptedException {
         Asker who = cluster.asker(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE, group));
-        Map<TopicPartition, Position> positions = new TreeMap<>();
-        stored(group).forEach((partition, state) -> positions.put(partition, QueueImport.positionOf(state)));
+        Map<TopicPartition, Position> positions =
+                positions(RecoveredShares.rewound(List.copyOf(stored(group).values()), cluster.kernel()));
         positions.keySet().removeIf(partition -> !who.sees(partition.topic()));
         return write(new ByteWriter(), positions);
     }
 
+    @Override
+    public StateLayout layout() {
+        return new StateLayout.Positions(ShareCoordinator.TOPIC);
+    }
+
+    @Override
+    public Map<String, byte[]> exportPartition(int partition) throws InterruptedException {
+        Map<String, byte[]> parts = new TreeMap<>();
+        List<ShareState> all = RecoveredShares.rewound(
+                cluster.committed(coordinators.requirePartition(partition).listAll()), cluster.kernel());
+        all.stream()
+                .collect(Collectors.groupingBy(state -> state.key().group()))
+                .forEach((group, states) -> parts.put(group, write(new ByteWriter(), positions(states))));
+        return parts;
+    }
+
+    private Map<TopicPartition, Position> positions(List<ShareState> states) {
+        Map<TopicPartition, Position> positions = new TreeMap<>();
+        byPartition(states).forEach((partition, state) -> positions.put(partition, QueueImport.positionOf(state)));
+        return positions;
+    }
+
     private Map<TopicPartition, ShareState> stored(String group) throws InterruptedException {
+        return cluster.image().topic(ShareCoordinator.TOPIC).isEmpty()
+                ? Map.of()
+                : byPartition(services.calls()
+                        .askState(group, new ListShareStates(group))
+                        .states());
+    }
+
+    /** Without the states of deleted topics. */
+    private Map<TopicPartition, ShareState> byPartition(List<ShareState> all) {
         Map<TopicPartition, ShareState> states = new TreeMap<>();
-        if (cluster.image().topic(ShareCoordinator.TOPIC).isPresent()) {
-            for (ShareState state :
-                    services.calls().askState(group, new ListShareStates(group)).states()) {
-                cluster.image()
-                        .topic(state.key().topicId())
-                        .ifPresent(topic -> states.put(
-                                new TopicPartition(topic.name(), state.key().partition()), state));
-            }
+        for (ShareState state : all) {
+            cluster.image()
+                    .topic(state.key().topicId())
+                    .ifPresent(topic -> states.put(
+                            new TopicPartition(topic.name(), state.key().partition()), state));
         }
         return states;
     }

@@ -2,18 +2,28 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.request.DescribeLeaders;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListShareStates;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Recoveries;
+import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Takes a share group back after a recovery has lost records that the group had got. New records get the offsets of lost records, so the group
@@ -46,6 +56,48 @@ final class RecoveredShares {
                     start.get().toString(),
                     hosted.name());
         }
+    }
+
+    /**
+     * The states as their partitions' leaders would open them, for an export. Another cluster's log does not show the recovery. Asks only the leaders
+     * of recovered partitions, and throws {@code UNAVAILABLE} when one does not answer.
+     */
+    static List<ShareState> rewound(List<ShareState> states, KernelServices kernel) throws InterruptedException {
+        ClusterImage image = kernel.metadata().image();
+        Predicate<ShareState> isFromBefore = state -> state.term() > 0
+                && Optional.ofNullable(image.leaders().get(keyOf(state)))
+                        .filter(leader -> ReplicaGroup.wasLedAloneBetween(state.term(), leader.term()))
+                        .isPresent();
+        Set<PartitionKey> recovered =
+                states.stream().filter(isFromBefore).map(RecoveredShares::keyOf).collect(Collectors.toSet());
+        Map<PartitionKey, DescribeLeaders.Leader> leaders = recovered.isEmpty()
+                ? Map.of()
+                : kernel.partitionLeaders().ask(recovered, kernel.self(), false).leaders();
+        if (!leaders.keySet().containsAll(recovered)) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, "the leader of a recovered partition does not answer yet");
+        }
+        return states.stream()
+                .map(state -> isFromBefore.test(state)
+                        ? rewound(
+                                state,
+                                Objects.requireNonNull(leaders.get(keyOf(state)))
+                                        .recoveries())
+                        : state)
+                .toList();
+    }
+
+    /** For a state from before a recovery. Without the entry that shows the recovery, all records of the log are new. Pure. */
+    static ShareState rewound(ShareState state, List<DescribeLeaders.Recovery> recoveries) {
+        boolean isShown = recoveries.stream()
+                .anyMatch(recovery -> ReplicaGroup.wasLedAloneBetween(state.term(), recovery.term()));
+        return (isShown ? newStart(state, recoveries) : Optional.of(0L))
+                .map(start -> new ShareState(state.key(), 0, 0, start, List.of(), 0, 0))
+                .orElse(state);
+    }
+
+    private static PartitionKey keyOf(ShareState state) {
+        return new PartitionKey(state.key().topicId(), state.key().partition());
     }
 
     /** Retention may have deleted the entry that shows a recovery. All records are new then for a state from far earlier terms. */

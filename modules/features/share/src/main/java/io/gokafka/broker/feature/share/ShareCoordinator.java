@@ -186,6 +186,17 @@ final class ShareCoordinator implements Coordinator {
                 operations.readConfirmed(states -> new ListShareStates.Result(withAddedPartitions(states, group))));
     }
 
+    /** The states of all groups at one moment. */
+    CompletableFuture<List<ShareState>> listAll() {
+        return ERRORS.translate(() -> operations.readConfirmed(this::all));
+    }
+
+    private List<ShareState> all(ShareStates states) {
+        return states.groups().stream()
+                .flatMap(group -> withAddedPartitions(states, group).stream())
+                .toList();
+    }
+
     CompletableFuture<ResetShareStates.Result> reset(ResetShareStates request) {
         return commit(states -> resetting(states, request), _ -> new ResetShareStates.Result());
     }
@@ -237,9 +248,7 @@ final class ShareCoordinator implements Coordinator {
 
     /** Copies of all states, for figures. They may be out of date. */
     CompletableFuture<List<ShareState>> peekAll() {
-        return operations.readUnconfirmed(states -> states.groups().stream()
-                .flatMap(group -> withAddedPartitions(states, group).stream())
-                .toList());
+        return operations.readUnconfirmed(this::all);
     }
 
     /** Copies of the states that have pending dead letters. They may be out of date. */

@@ -26,6 +26,17 @@ final class RecoveredSharesTest {
     }
 
     @Test
+    void exportHasThePositionThatTheRecoveredLeaderWouldOpen() {
+        ShareState state = new ShareState(new ShareState.Key("g", new UUID(1, 1), 0), 1, 3, 150, List.of(), 0, 0);
+        assertEquals(
+                100,
+                RecoveredShares.rewound(state, List.of(new DescribeLeaders.Recovery(RECOVERED, 100, 0)))
+                        .endOffset());
+        assertEquals(state, RecoveredShares.rewound(state, List.of(new DescribeLeaders.Recovery(RECOVERED, 150, 0))));
+        assertEquals(0, RecoveredShares.rewound(state, List.of()).endOffset());
+    }
+
+    @Test
     void groupStaysThatHadNoLostRecordOrHasGoneOnSince() {
         assertEquals(Optional.empty(), newStart(3, 100));
         assertEquals(Optional.empty(), newStart(RECOVERED, 150));

@@ -3,10 +3,12 @@ package io.gokafka.broker.feature.transaction;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.HoldCommits;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.TransactionState;
 import io.gokafka.broker.coordinator.Coordinator;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
@@ -49,6 +51,8 @@ public final class TransactionCoordinator implements Coordinator {
     private final Joining joining;
     private final JoinQueue joins = new JoinQueue(this::decide);
     private final Upkeep upkeep;
+    private final CommitHold hold = new CommitHold();
+    private final LongSupplier leading;
 
     /**
      * Creates the coordinator of one partition.
@@ -58,6 +62,7 @@ public final class TransactionCoordinator implements Coordinator {
     public TransactionCoordinator(
             StateOperations<TransactionsState> operations, TransactionServices services, LongSupplier leading) {
         this.operations = operations;
+        this.leading = leading;
         this.settings = services.settings();
         this.clock = services.clock();
         this.isFromBeforeRecovery = services.isFromBeforeRecovery();
@@ -114,13 +119,46 @@ public final class TransactionCoordinator implements Coordinator {
             EndTransaction request, Supplier<CompletableFuture<Long>> newId) {
         return ERRORS.translate(() -> {
             RequestChecks.checkId(request.transactionalId());
-            return patiently(
+            Supplier<CompletableFuture<EndTransaction.Result>> decide = () -> writer.decide(
                     request.transactionalId(),
-                    () -> writer.decide(
-                            request.transactionalId(),
-                            (producer, fresh) -> Ending.decide(producer, request, fresh, now()),
-                            newId));
+                    (producer, fresh) -> Ending.decide(producer, request, fresh, now()),
+                    newId);
+            return patiently(request.transactionalId(), request.commits() ? () -> hold.pass(decide) : decide);
         });
+    }
+
+    /** See {@link HoldCommits}. The hold ends by itself after a few seconds. */
+    @SuppressWarnings(
+            "FutureReturnValueIgnored") // the wait for markers must begin on the state's thread; the last step unwraps
+    // that wait
+    CompletableFuture<HoldCommits.Result> hold(HoldCommits request) {
+        return ERRORS.translate(() -> request.releases()
+                ? operations.readConfirmed(this::commits).whenComplete((_, _) -> hold.end(request.id()))
+                : hold.begin(request.id())
+                        .thenCompose(_ -> operations.readConfirmed(this::afterMarkers))
+                        .thenCompose(answer -> answer));
+    }
+
+    private HoldCommits.Result commits(TransactionsState state) {
+        return new HoldCommits.Result(leading.getAsLong(), state.commits());
+    }
+
+    private CompletableFuture<HoldCommits.Result> afterMarkers(TransactionsState state) {
+        HoldCommits.Result commits = commits(state);
+        List<TransactionalProducer> committing = state.open().stream()
+                .filter(producer -> producer.state() == TransactionState.COMMITTING)
+                .toList();
+        return CompletableFuture.allOf(committing.stream()
+                        .map(producer -> ends.await(producer, CommitHold.MAX_HOLD.toNanos()))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> {
+                    if (commits.term() == 0 || !committing.stream().allMatch(ends::isTold)) {
+                        throw new RequestException(
+                                ErrorCode.UNAVAILABLE,
+                                "a partition has not taken the marker of a committed transaction");
+                    }
+                    return commits;
+                });
     }
 
     /** Describes a producer and its last transaction. */

@@ -7,6 +7,7 @@ import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.HoldCommits;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListTransactions;
@@ -80,6 +81,10 @@ final class TransactionHandlers {
                         coordinator(r.transactionalId()).describe(r));
         router.add(
                 ListTransactions.class, (BlockingHandler<ListTransactions, ListTransactions.Result>) (r, c) -> list());
+        router.add(
+                HoldCommits.class,
+                (HoldCommits r, RequestContext _) ->
+                        coordinators.requirePartition(r.partition()).hold(r));
         router.add(WriteMarkers.class, this::write);
     }
 

@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.HoldCommits;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.WriteMarkers;
@@ -29,6 +30,7 @@ final class TransactionRules {
                 EndTransaction.class,
                 (r, who) -> writes(who, r.transactionalId()).ask(r));
         rules.add(DescribeTransaction.class, (r, who) -> describe(r, describes(who, r.transactionalId())));
+        rules.add(HoldCommits.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(ListTransactions.class, TransactionRules::list);
         rules.add(
                 WriteMarkers.class,

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.transaction;
 
 import io.gokafka.api.record.Record;
+import io.gokafka.api.request.TransactionState;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.state.FeatureLevel;
@@ -33,6 +34,8 @@ public final class TransactionsState implements ReplicatedState {
 
     /** The producers that have a transaction which is open or being ended. */
     private final Map<String, TransactionalProducer> open = new HashMap<>();
+
+    private long commits;
 
     /**
      * Without producers.
@@ -80,6 +83,7 @@ public final class TransactionsState implements ReplicatedState {
     public void restore(byte[] image) {
         producers.clear();
         open.clear();
+        commits++;
         if (image.length == 0) {
             return;
         }
@@ -113,6 +117,11 @@ public final class TransactionsState implements ReplicatedState {
         return Collections.unmodifiableCollection(open.values());
     }
 
+    /** Rises with each decision to commit that this object replays. Not a part of the image. */
+    long commits() {
+        return commits;
+    }
+
     private void apply(byte[] key, byte @Nullable [] value) {
         String id = ProducerCodec.id(key);
         if (value == null) {
@@ -122,6 +131,9 @@ public final class TransactionsState implements ReplicatedState {
         }
         TransactionalProducer producer = ProducerCodec.decode(id, value);
         producers.put(id, producer);
+        if (producer.state() == TransactionState.COMMITTING) {
+            commits++;
+        }
         if (producer.isOpen()) {
             open.put(id, producer);
         } else {

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.BackupStatus;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
@@ -38,6 +39,7 @@ final class BrokerCalls {
             DescribeUsage.Traffic rates,
             Optional<DescribeBalance.Result> balance,
             List<LinkSummary> links,
+            Optional<BackupStatus> backups,
             List<DescribeStatus.Broker> brokers,
             Map<String, List<History.Point>> history,
             List<ClientConcerns.Concern> concerns) {}
@@ -60,6 +62,7 @@ final class BrokerCalls {
                 status.rates(),
                 status.balance(),
                 status.links(),
+                status.backups(),
                 status.brokers(),
                 call.backend().surveyor().history().rates(),
                 concerns);

@@ -73,7 +73,8 @@ public record ClientConcerns(History history, TransactionSurvey transactions, In
                         .toList(),
                 status.balance(),
                 status.links(),
-                status.queues());
+                status.queues(),
+                status.backups());
     }
 
     private static String counted(List<String> names, String noun) {

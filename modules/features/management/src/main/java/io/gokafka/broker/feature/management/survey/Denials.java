@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.survey;
 
+import io.gokafka.api.request.BackupStatus;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.QueueSummary;
 import io.gokafka.api.request.RequestContext;
@@ -58,14 +59,21 @@ public record Denials(Rights rights, RequestContext client) {
                 all.moves().stream()
                         .filter(move -> !hidesTopic(move.partition().topic()))
                         .toList(),
-                attention(survey),
+                hide(all.attention(), survey),
                 all.balance(),
                 all.links(),
-                QueueSummary.byGroup(queues(survey).partitions(), survey.time()));
+                QueueSummary.byGroup(queues(survey).partitions(), survey.time()),
+                all.backups()
+                        .map(backups -> new BackupStatus(
+                                backups.store(),
+                                backups.interval(),
+                                backups.last(),
+                                hide(List.of(backups.problem()), survey).getFirst(),
+                                hide(backups.attention(), survey))));
     }
 
-    private List<String> attention(Survey survey) {
-        return survey.status().attention().stream()
+    private List<String> hide(List<String> sentences, Survey survey) {
+        return sentences.stream()
                 .map(sentence -> PARTITION
                         .matcher(sentence)
                         .replaceAll(name -> survey.topics().containsKey(name.group(1)) && hidesTopic(name.group(1))

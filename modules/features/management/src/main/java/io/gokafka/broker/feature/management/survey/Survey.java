@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.survey;
 
+import io.gokafka.api.request.BackupStatus;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
@@ -65,6 +66,23 @@ public record Survey(
                         .toList(),
                 status.balance(),
                 links);
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
+    }
+
+    /** The same survey with the backups, and with what needs attention there. */
+    Survey with(BackupStatus backups) {
+        DescribeStatus.Result whole = new DescribeStatus.Result(
+                status.clusterId(),
+                status.brokers(),
+                status.counts(),
+                status.rates(),
+                status.moves(),
+                Stream.concat(status.attention().stream(), backups.attention().stream())
+                        .toList(),
+                status.balance(),
+                status.links(),
+                status.queues(),
+                Optional.of(backups));
         return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
     }
 

@@ -6,6 +6,7 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.contract.BackupsReport;
 import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.QueueUsage;
@@ -46,6 +47,7 @@ public final class Surveyor {
             Peers peers,
             BalanceReport balance,
             LinksReport links,
+            BackupsReport backups,
             QueueUsage queues,
             InstantSource clock) {}
 
@@ -111,11 +113,12 @@ public final class Surveyor {
         isOutdated = false;
         Readings readings = read();
         Survey tallied = Tally.of(readings, usageBefore, latest);
-        latest = from.balance()
+        Survey linked = from.balance()
                 .fetch()
                 .map(tallied::with)
                 .orElse(tallied)
                 .with(from.links().fetch());
+        latest = from.backups().fetch().map(linked::with).orElse(linked);
         usageBefore = readings.usage();
         history.add(latest);
         madeAt = System.nanoTime();

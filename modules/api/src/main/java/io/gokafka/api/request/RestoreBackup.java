@@ -1,0 +1,43 @@
+package io.gokafka.api.request;
+
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Begins to restore a backup's topics with their offsets. {@link DescribeBackups} tells the progress. A refusal changes nothing: {@code UNKNOWN_BACKUP}, {@code OBJECT_STORE_FAILED}, {@code TOPIC_EXISTS}, or {@code INVALID_REQUEST} as for too little disk.
+ *
+ * @param id chosen by the client, so that the request can be repeated
+ * @param backup a backup's id, the number at the id's start, or {@code latest}
+ * @param store the URL of an object store; empty for the brokers' {@code object-store}
+ * @param topics empty for all topics, with the settings, users, ACLs and quotas
+ * @param newName another name for the only topic; empty to keep the names. A renamed topic gets no offsets of groups
+ * @param replicationFactor 0 for that of each topic, as far as there are brokers
+ * @param skipsGroups whether groups and queues are left out
+ * @param skipsSchemas whether schemas are left out
+ */
+public record RestoreBackup(
+        UUID id,
+        String backup,
+        String store,
+        List<String> topics,
+        String newName,
+        int replicationFactor,
+        boolean skipsGroups,
+        boolean skipsSchemas)
+        implements Request<RestoreBackup.Result> {
+    public RestoreBackup {
+        topics = List.copyOf(topics);
+    }
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
+    /**
+     * The restore has begun, and outlasts a failed broker.
+     *
+     * @param backup the backup that is restored
+     */
+    public record Result(Backup backup) implements Response {}
+}

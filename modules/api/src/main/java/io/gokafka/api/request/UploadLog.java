@@ -1,0 +1,31 @@
+package io.gokafka.api.request;
+
+import java.util.UUID;
+
+/**
+ * Uploads one object of a pinned log. Only brokers may ask.
+ *
+ * @param attempt names the pins
+ * @param topicId the topic's id
+ * @param partition the partition's number
+ * @param from the first offset
+ * @param term in which the sender leads the metadata
+ */
+public record UploadLog(UUID attempt, UUID topicId, int partition, long from, long term)
+        implements Request<UploadLog.Result> {
+    @Override
+    public Destination.ChosenBroker destination() {
+        return new Destination.ChosenBroker();
+    }
+
+    /**
+     * The object is durable.
+     *
+     * @param id the random part of the object's key
+     * @param end the offset after the object
+     * @param size in bytes
+     * @param checksum the CRC-32C of the object
+     * @param fingerprint of the batch before the end
+     */
+    public record Result(long id, long end, int size, int checksum, long fingerprint) implements Response {}
+}

@@ -1,0 +1,60 @@
+package io.gokafka.cli.command.backups;
+
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.text.Progress;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Follows a backup or a restore, which the brokers make in the background. */
+record BackupWait(Invocation invocation, GokafkaClient client) {
+    /** The brokers wait for the store within this time. */
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private static final Duration LOOK = Duration.ofMillis(200);
+
+    /** Most problems, such as a change of a leader, pass before anybody needs to know. */
+    private static final Duration QUIET = Duration.ofSeconds(5);
+
+    /** Returns the first state in which the work has ended. */
+    DescribeBackups.Result until(
+            String what,
+            Predicate<DescribeBackups.Result> hasEnded,
+            Function<DescribeBackups.Result, Optional<DescribeBackups.Progress>> progressOf)
+            throws InterruptedException {
+        Progress progress = newProgress(invocation);
+        String problem = "";
+        Duration tellAt = Duration.ZERO;
+        try {
+            while (true) {
+                DescribeBackups.Result state = client.backups().describe();
+                if (hasEnded.test(state)) {
+                    return state;
+                }
+                DescribeBackups.Progress now =
+                        progressOf.apply(state).orElse(new DescribeBackups.Progress(0, 0, "", false));
+                progress.update(what, now.bytes(), now.totalBytes());
+                if (!now.problem().equals(problem)) {
+                    problem = now.problem();
+                    tellAt = progress.elapsed().plus(QUIET);
+                } else if (!problem.isEmpty() && progress.elapsed().compareTo(tellAt) >= 0) {
+                    progress.end();
+                    invocation.err().println("waiting: " + Texts.printable(problem));
+                    tellAt = tellAt.plusMinutes(1);
+                }
+                Thread.sleep(LOOK);
+            }
+        } finally {
+            progress.end();
+        }
+    }
+
+    static Progress newProgress(Invocation invocation) {
+        return new Progress(invocation.err(), Terminal.errorIsScreen(), System::nanoTime);
+    }
+}

@@ -1,0 +1,29 @@
+package io.gokafka.cli.command.backups;
+
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+
+/** Ends the running restore, and deletes its topics. */
+public final class BackupsCancelRestoreCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            DescribeBackups.Restore restore = client.backups()
+                    .describe()
+                    .restore()
+                    .filter(each -> each.stage() == DescribeBackups.Stage.RUNNING)
+                    .orElseThrow(() -> CliException.failed("no restore is running"));
+            client.backups().cancelRestore(restore.id());
+            output.showLine(
+                    invocation.out(),
+                    "cancelled the restore of backup " + restore.backup() + ", and deleted its topics",
+                    json -> json.object().field("cancelled", restore.backup()).endObject());
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,39 @@
+package io.gokafka.cli.command.backups;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.Backup;
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.client.GokafkaClient;
+
+/** Makes a backup, and waits for its end. */
+public final class BackupsCreateCommand extends ClientCommand {
+    @Parameter(names = "--full", order = 1, description = "Upload all records again, as after damage in the store")
+    private boolean full;
+
+    @Override
+    public ExitCode run(Invocation invocation) throws InterruptedException {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            long ticket = client.backups().create(full);
+            DescribeBackups.Result end = new BackupWait(invocation, client)
+                    .until("uploading", state -> state.answeredTicket() >= ticket, DescribeBackups.Result::running);
+            Backup backup = end.status()
+                    .last()
+                    .filter(_ -> end.goodTicket() >= ticket)
+                    .orElseThrow(() -> CliException.failed(
+                            "the backup has failed: " + end.status().problem()));
+            output.showLine(
+                    invocation.out(),
+                    "created backup " + backup.id() + " in " + end.status().store() + ": "
+                            + Amounts.plural(backup.topics(), "topic") + ", " + Amounts.bytes(backup.bytes())
+                            + "; uploaded " + Amounts.bytes(backup.uploadedBytes()),
+                    json -> BackupViews.json(json, backup));
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,45 @@
+package io.gokafka.cli.command.backups;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.ListBackups;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+
+/** Lists the backups in a store. */
+public final class BackupsListCommand extends ClientCommand {
+    @Parameter(
+            names = "--from",
+            order = 1,
+            placeholder = "URL",
+            description = "The store, as s3://BUCKET/PREFIX or file:///FOLDER (default: the brokers' object-store)")
+    private String from = "";
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation, BackupWait.TIMEOUT)) {
+            ListBackups.Result found = client.backups().list(from);
+            Table table = Table.of("BACKUP", "AGE", "TOPICS", "SIZE", "UPLOADED");
+            found.backups()
+                    .forEach(each -> table.row(
+                            each.id(),
+                            BackupViews.age(each),
+                            each.topics(),
+                            Amounts.bytes(each.bytes()),
+                            Amounts.bytes(each.uploadedBytes())));
+            output.show(invocation.out(), () -> table, json -> {
+                json.array();
+                found.backups().forEach(each -> BackupViews.json(json, each));
+                json.endArray();
+            });
+            if (!from.isEmpty() && found.backups().isEmpty() && found.problems().isEmpty()) {
+                invocation.err().println("gokafka: that store has no backups: check the URL with its prefix");
+            }
+            return BackupViews.tell(invocation, found.problems());
+        }
+    }
+}

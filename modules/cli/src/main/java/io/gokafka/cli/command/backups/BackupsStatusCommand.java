@@ -1,0 +1,58 @@
+package io.gokafka.cli.command.backups;
+
+import io.gokafka.api.request.BackupStatus;
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Shows the last backup, the running backup or restore, and what needs attention. */
+public final class BackupsStatusCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            DescribeBackups.Result state = client.backups().describe();
+            output.showLine(invocation.out(), text(state), json -> json(json, state));
+        }
+        return ExitCode.OK;
+    }
+
+    private static String text(DescribeBackups.Result state) {
+        BackupStatus status = state.status();
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                status.store().isEmpty()
+                        ? "Store:      none; set object-store on every broker"
+                        : "Store:      " + status.store() + "\n"
+                                + BackupViews.statusLine(Optional.of(status)).strip());
+        state.running().ifPresent(running -> lines.add("A backup is running: " + BackupViews.progress(running)));
+        state.restore().ifPresent(restore -> {
+            lines.add("Restore of backup " + restore.backup() + ": "
+                    + (restore.stage() == DescribeBackups.Stage.RUNNING
+                            ? BackupViews.progress(restore.progress())
+                            : restore.stage().name().toLowerCase(Locale.ROOT)));
+            lines.addAll(restore.notes());
+        });
+        if (!state.pausedTopics().isEmpty()) {
+            lines.add("Topics with paused retention: " + String.join(", ", state.pausedTopics()));
+        }
+        lines.addAll(status.attention());
+        return String.join("\n", lines);
+    }
+
+    private static void json(JsonWriter json, DescribeBackups.Result state) {
+        BackupViews.json(json.object().name("backups"), state.status());
+        state.running().ifPresent(running -> BackupViews.json(json.name("running"), running));
+        state.restore().ifPresent(restore -> BackupViews.json(json.name("restore"), restore));
+        BackupViews.texts(json.name("pausedTopics"), state.pausedTopics());
+        BackupViews.texts(json.name("attention"), state.status().attention());
+        json.endObject();
+    }
+}

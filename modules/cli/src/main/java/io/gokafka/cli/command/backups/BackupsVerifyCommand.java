@@ -1,0 +1,49 @@
+package io.gokafka.cli.command.backups;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.VerifyBackup;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.Progress;
+import io.gokafka.client.GokafkaClient;
+
+/** Has a broker read and check every object of a backup. */
+public final class BackupsVerifyCommand extends ClientCommand {
+    @Parameter(
+            names = "--from",
+            order = 1,
+            placeholder = "URL",
+            description = "The store, as s3://BUCKET/PREFIX or file:///FOLDER (default: the brokers' object-store)")
+    private String from = "";
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String backup = BackupsRestoreCommand.backup(invocation);
+        Progress progress = BackupWait.newProgress(invocation);
+        VerifyBackup.Result all;
+        try (GokafkaClient client = connection.connect(invocation, BackupWait.TIMEOUT)) {
+            all = client.backups()
+                    .verify(
+                            backup,
+                            from,
+                            step -> progress.update(
+                                    "verifying", step.bytes(), step.backup().bytes()));
+        } finally {
+            progress.end();
+        }
+        String outcome = all.problems().isEmpty()
+                ? " is whole: " + Amounts.plural(all.objects(), "object") + ", " + Amounts.bytes(all.bytes())
+                : " is not whole. 'gokafka backups create --full' makes a backup that needs none of its objects";
+        output.showLine(invocation.out(), "backup " + all.backup().id() + outcome, json -> {
+            json.object()
+                    .field("id", all.backup().id())
+                    .field("objects", all.objects())
+                    .field("bytes", all.bytes());
+            BackupViews.texts(json.name("problems"), all.problems());
+            json.endObject();
+        });
+        return BackupViews.tell(invocation, all.problems());
+    }
+}

@@ -1,0 +1,102 @@
+package io.gokafka.broker.feature.backups;
+
+import io.gokafka.api.request.BackupStatus;
+import io.gokafka.api.request.CancelRestore;
+import io.gokafka.api.request.CreateBackup;
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.api.request.DescribeRestoredLogs;
+import io.gokafka.api.request.ExportPartition;
+import io.gokafka.api.request.FindObject;
+import io.gokafka.api.request.ListBackups;
+import io.gokafka.api.request.PinLogs;
+import io.gokafka.api.request.RestoreBackup;
+import io.gokafka.api.request.ResumeRetention;
+import io.gokafka.api.request.UploadLog;
+import io.gokafka.api.request.VerifyBackup;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.text.Printable;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The rights that the feature's requests need. */
+final class BackupRules {
+    private static final Right ALTER = Right.cluster(Operation.ALTER);
+    private static final Right DESCRIBE = Right.cluster(Operation.DESCRIBE);
+
+    /** How the problems of backups and restores name a partition, a topic and a group. */
+    private static final Pattern NAME =
+            Pattern.compile("partition ([\\w.-]+)-\\d+|topic '([\\w.-]+)'|group '(.*)'(?= is in use)");
+
+    private BackupRules() {}
+
+    static void addTo(FeatureRules rules) {
+        rules.add(DescribeBackups.class, (r, who) -> who.needs(DESCRIBE).ask(r).thenApply(all -> visible(all, who)));
+        rules.add(
+                ListBackups.class,
+                (r, who) -> who.needs(r.store().isEmpty() ? DESCRIBE : ALTER).ask(r));
+        rules.add(VerifyBackup.class, (r, who) -> who.needs(ALTER).ask(r));
+        rules.add(CreateBackup.class, (r, who) -> who.change(ALTER, r, r.full() ? "a full backup" : "a backup"));
+        // A restore may bring users and ACLs, and shows old records under any name.
+        rules.add(RestoreBackup.class, (r, who) -> who.changeSecurity(r, Stream.of(auditLine(r))));
+        rules.add(CancelRestore.class, (r, who) -> who.change(ALTER, r, "restore " + r.id()));
+        rules.add(ResumeRetention.class, (r, who) -> who.change(ALTER, r, "the retention of " + topics(r.topics())));
+        rules.add(ExportPartition.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(PinLogs.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(UploadLog.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(FindObject.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(DescribeRestoredLogs.class, (r, who) -> who.mustBeBroker().ask(r));
+    }
+
+    /** Without the names of topics and groups that the client may not describe. */
+    private static DescribeBackups.Result visible(DescribeBackups.Result all, Asker who) {
+        UnaryOperator<String> hide = text -> NAME.matcher(text)
+                .replaceAll(name -> Matcher.quoteReplacement(maySee(who, name) ? name.group() : "(hidden)"));
+        UnaryOperator<DescribeBackups.Progress> progress = each -> new DescribeBackups.Progress(
+                each.bytes(), each.totalBytes(), hide.apply(each.problem()), each.needsOperator());
+        BackupStatus status = all.status();
+        return new DescribeBackups.Result(
+                new BackupStatus(
+                        status.store(),
+                        status.interval(),
+                        status.last(),
+                        hide.apply(status.problem()),
+                        status.attention().stream().map(hide).toList()),
+                all.answeredTicket(),
+                all.goodTicket(),
+                all.running().map(progress),
+                all.restore()
+                        .map(each -> new DescribeBackups.Restore(
+                                each.id(),
+                                each.backup(),
+                                each.stage(),
+                                progress.apply(each.progress()),
+                                who.has(ALTER) ? each.notes() : List.of())),
+                all.pausedTopics().stream().filter(who::sees).toList());
+    }
+
+    private static boolean maySee(Asker who, MatchResult name) {
+        return name.group(3) == null
+                ? who.sees(Objects.requireNonNullElse(name.group(1), name.group(2)))
+                : who.has(Right.group(Operation.DESCRIBE, name.group(3)));
+    }
+
+    /** A client may have put a secret before the host of a URL, or after its path. */
+    private static String auditLine(RestoreBackup request) {
+        String store = request.store().replaceAll("(?s)^.*@|[?#].*", "");
+        return "restore " + request.id() + " of backup " + Printable.text(request.backup())
+                + (store.isEmpty() ? "" : " from " + Printable.text(store)) + ": " + topics(request.topics())
+                + (request.newName().isEmpty() ? "" : " as " + Printable.text(request.newName()));
+    }
+
+    private static String topics(List<String> names) {
+        return names.isEmpty() ? "all topics" : Printable.message(String.join(", ", names));
+    }
+}

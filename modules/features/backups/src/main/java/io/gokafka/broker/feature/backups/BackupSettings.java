@@ -1,0 +1,78 @@
+package io.gokafka.broker.feature.backups;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.backups.create.BackupSchedule;
+import io.gokafka.broker.feature.backups.store.Archives;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The feature's settings.
+ *
+ * @param restoreStores the other stores that a secured cluster may read
+ */
+record BackupSettings(BackupSchedule schedule, List<String> restoreStores) {
+    static final ConfigKey<String> STORE = new ConfigKey<>(
+            "object-store",
+            "",
+            "s3://BUCKET/PREFIX or file:///FOLDER",
+            "Where backups are kept. All brokers need the same store, and each cluster a prefix of its own.",
+            text -> text.isEmpty() ? "" : Archives.normalized(text));
+    static final ConfigKey<Duration> INTERVAL = ConfigKey.duration(
+            "backup-interval",
+            "0s",
+            Duration.ZERO,
+            Duration.ofDays(365),
+            "How often a backup is made. With 0s, only 'gokafka backups create' makes one.");
+    static final ConfigKey<Duration> RETENTION = ConfigKey.duration(
+            "backup-retention",
+            "14d",
+            Duration.ofSeconds(1),
+            Duration.ofDays(36_500),
+            "How long a backup is kept. The newest two backups are never deleted.");
+    static final ConfigKey<List<String>> RESTORE_STORES = new ConfigKey<>(
+            "restore-stores",
+            "",
+            "URLs, comma separated",
+            "The stores beside object-store that --from may name on a secured cluster.",
+            text -> Arrays.stream(text.split(","))
+                    .filter(url -> !url.isBlank())
+                    .map(Archives::normalized)
+                    .toList());
+    static final List<ConfigKey<?>> KEYS = List.of(STORE, INTERVAL, RETENTION, RESTORE_STORES);
+
+    static BackupSettings of(Settings settings) {
+        BackupSchedule schedule =
+                new BackupSchedule(settings.get(STORE), settings.get(INTERVAL), settings.get(RETENTION));
+        if (schedule.interval().isPositive() && schedule.store().isEmpty()) {
+            throw new ConfigException(
+                    "backup-interval needs a place for the backups: set object-store, as " + STORE.allowed());
+        }
+        if (schedule.interval().isPositive() && schedule.interval().toSeconds() == 0) {
+            throw new ConfigException("backup-interval is below one second: write a unit, as 1h");
+        }
+        return new BackupSettings(schedule, settings.get(RESTORE_STORES));
+    }
+
+    /** The normalized URL of a store that a client names; empty for the own store. Throws {@code INVALID_REQUEST}. */
+    String allowed(String url, boolean isSecured) {
+        String store;
+        try {
+            store = url.isEmpty() ? "" : Archives.normalized(url);
+        } catch (IllegalArgumentException e) {
+            throw new RequestException(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+        if (isSecured && !store.isEmpty() && !store.equals(schedule.store()) && !restoreStores.contains(store)) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "a secured cluster reads only the stores that its configuration names: add " + store
+                            + " to restore-stores on every broker");
+        }
+        return store;
+    }
+}

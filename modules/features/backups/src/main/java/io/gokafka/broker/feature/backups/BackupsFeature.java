@@ -1,0 +1,69 @@
+package io.gokafka.broker.feature.backups;
+
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.extension.ObjectStores;
+import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupSchedule;
+import io.gokafka.broker.feature.backups.store.Archives;
+import io.gokafka.broker.feature.backups.store.Limits;
+import io.gokafka.broker.feature.contract.BackupsReport;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.security.access.FeatureRules;
+import io.gokafka.broker.transfer.FeatureState;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Backups in an object store, and restores. */
+public final class BackupsFeature implements BrokerFeature {
+    /** The feature's settings. */
+    public static final List<ConfigKey<?>> KEYS = BackupSettings.KEYS;
+
+    /** For the list of features. */
+    public BackupsFeature() {}
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return KEYS;
+    }
+
+    @Override
+    public void addRules(FeatureRules rules) {
+        BackupRules.addTo(rules);
+    }
+
+    /** The backups stay in their store, where any cluster can read them. */
+    @Override
+    public FeatureState state() {
+        return FeatureState.NONE;
+    }
+
+    @Override
+    public Instance create(Settings settings, TopicDirectory topics) {
+        BackupSettings own = BackupSettings.of(settings);
+        return context -> install(context, own);
+    }
+
+    private static void install(FeatureContext context, BackupSettings settings) {
+        ClusterCaller cluster = context.kernel().caller();
+        InstantSource clock = InstantSource.system();
+        BackupSchedule schedule = settings.schedule();
+        Archives archives = new Archives(
+                context.find(ObjectStores.class).orElseThrow(),
+                schedule.store(),
+                Limits.ofHeap(Runtime.getRuntime().maxMemory()));
+        archives.openOwn();
+        BackupParts parts = new BackupParts(cluster, context.states(), archives, clock);
+        BackupWorkers workers = new BackupWorkers(parts, schedule);
+        workers.addTo(context);
+
+        BackupReports reports = new BackupReports(cluster::image, schedule, clock);
+        context.provide(BackupsReport.class, reports);
+        context.addMetrics((out, _) -> reports.writeTo(out));
+        new ClientRequests(parts, settings, workers, reports).addTo(context.requests());
+        new BrokerRequests(parts, workers).addTo(context.requests());
+    }
+}

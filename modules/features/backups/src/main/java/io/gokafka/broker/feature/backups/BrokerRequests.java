@@ -1,0 +1,56 @@
+package io.gokafka.broker.feature.backups;
+
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.api.request.DescribeRestoredLogs;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportPartition;
+import io.gokafka.api.request.FindObject;
+import io.gokafka.api.request.PinLogs;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.UploadLog;
+import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.store.Archives;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.transfer.StateParts;
+import java.time.Duration;
+
+/** Answers the requests that the metadata's leader sends for a backup or a restore. Safe for use by several threads. */
+record BrokerRequests(BackupParts parts, BackupWorkers workers) {
+    private static final Duration METADATA_WAIT = Duration.ofSeconds(1);
+
+    void addTo(RequestRouter router) {
+        router.addBlocking(PinLogs.class, (request, _) -> workers.pins().step(request));
+        router.addBlocking(
+                UploadLog.class, (request, _) -> withStore(() -> workers.pins().upload(request)));
+        router.addBlocking(
+                FindObject.class,
+                (request, _) -> withStore(() -> new FindObject.Result(
+                        parts.archives().of(request.store()).has(request.key()))));
+        router.addBlocking(ExportPartition.class, (request, _) -> export(request));
+        router.addBlocking(
+                DescribeRestoredLogs.class, (request, _) -> workers.logs().describe(request));
+    }
+
+    /** An export leaves out the positions in topics that this broker does not know yet. */
+    private ExportPartition.Result export(ExportPartition request) throws InterruptedException {
+        ClusterMetadata metadata = parts.cluster().kernel().metadata();
+        if (!metadata.await(_ -> metadata.latest().index() >= request.metadataIndex(), METADATA_WAIT)) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, "broker " + parts.cluster().kernel().self() + " is behind in the metadata");
+        }
+        return new ExportPartition.Result(
+                StateParts.toBytes(parts.states().named(request.kind()).exportPartition(request.partition())));
+    }
+
+    private static <R> R withStore(Archives.Transfer<R> work) throws InterruptedException {
+        try {
+            return work.run();
+        } catch (ObjectStoreException e) {
+            throw new RequestException(
+                    e.mayPass() ? ErrorCode.UNAVAILABLE : ErrorCode.OBJECT_STORE_FAILED,
+                    Printable.message(String.valueOf(e.getMessage())));
+        }
+    }
+}

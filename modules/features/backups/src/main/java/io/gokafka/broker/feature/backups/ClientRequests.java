@@ -1,0 +1,191 @@
+package io.gokafka.broker.feature.backups;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.api.request.CancelRestore;
+import io.gokafka.api.request.CreateBackup;
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListBackups;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.request.RestoreBackup;
+import io.gokafka.api.request.ResumeRetention;
+import io.gokafka.api.request.VerifyBackup;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.feature.backups.create.BackupParts;
+import io.gokafka.broker.feature.backups.create.BackupSchedule;
+import io.gokafka.broker.feature.backups.restore.RestoreChecks;
+import io.gokafka.broker.feature.backups.restore.RestoreDecisions;
+import io.gokafka.broker.feature.backups.store.StoreChecks;
+import io.gokafka.broker.metadata.BackupsImage;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.text.RecoveryAdvice;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Answers the clients' requests about backups. Safe for use by several threads. */
+record ClientRequests(BackupParts parts, BackupSettings settings, BackupWorkers workers, BackupReports reports) {
+    private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
+    private static final Duration LEADER_PAUSE = Duration.ofMillis(100);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
+    private static final int MAX_TOPICS = 3_000;
+
+    private interface Work<R> {
+        R run() throws InterruptedException;
+    }
+
+    void addTo(RequestRouter router) {
+        router.addBlocking(
+                DescribeBackups.class,
+                (request, client) ->
+                        hasLevel() ? onLeader(request, client, ANSWER_TIMEOUT, this::describe) : describe());
+        router.addBlocking(
+                CreateBackup.class,
+                (request, client) -> onLeader(request, client, ANSWER_TIMEOUT, () -> create(request)));
+        router.addBlocking(
+                ListBackups.class,
+                (request, _) -> withStore(() -> reading(request.store()).list()));
+        router.addBlocking(
+                VerifyBackup.class,
+                (request, _) -> withStore(() -> reading(request.store()).verify(request)));
+        router.addBlocking(
+                RestoreBackup.class,
+                (request, client) -> onLeader(request, client, StoreChecks.STORE_TIMEOUT, () -> restore(request)));
+        router.addBlocking(
+                CancelRestore.class,
+                (request, client) -> onLeader(request, client, ANSWER_TIMEOUT, () -> {
+                    cluster().change(image -> RestoreDecisions.cancel(image, request.id()));
+                    return new CancelRestore.Result();
+                }));
+        router.addBlocking(
+                ResumeRetention.class,
+                (request, client) -> onLeader(request, client, ANSWER_TIMEOUT, () -> resume(request)));
+    }
+
+    private ClusterCaller cluster() {
+        return parts.cluster();
+    }
+
+    private boolean hasLevel() {
+        return cluster().image().level().includes(FeatureLevel.BACKUPS);
+    }
+
+    private BackupReading reading(String store) throws InterruptedException {
+        return new BackupReading(parts.archives(), parts.archives().of(allowed(store)));
+    }
+
+    private String allowed(String store) {
+        return settings.allowed(
+                store, cluster().kernel().security().authorizer().mode() != SecurityMode.OFF);
+    }
+
+    private DescribeBackups.Result describe() {
+        ClusterImage image = cluster().image();
+        BackupsImage backups = image.backups();
+        return new DescribeBackups.Result(
+                reports.status(),
+                backups.made().answeredTicket(),
+                backups.made().goodTicket(),
+                workers.backups().running(),
+                backups.restore()
+                        .map(restore -> new DescribeBackups.Restore(
+                                restore.request().id(),
+                                restore.request().backup(),
+                                restore.stage(),
+                                workers.restores().progress(restore.request().id()),
+                                restore.notes())),
+                RestoreDecisions.paused(image, List.of()).stream()
+                        .map(ClusterImage.Topic::name)
+                        .toList());
+    }
+
+    private CreateBackup.Result create(CreateBackup request) throws InterruptedException {
+        var _ = parts.archives().own();
+        AtomicLong ticket = new AtomicLong();
+        cluster().change(image -> {
+            ClusterRecord.BackupsSet asked =
+                    BackupSchedule.asked(image.backups().made(), request.full());
+            ticket.set(asked.askedTicket());
+            return List.of(asked);
+        });
+        return new CreateBackup.Result(ticket.get());
+    }
+
+    private RestoreBackup.Result restore(RestoreBackup asked) throws InterruptedException {
+        if (asked.topics().size() > MAX_TOPICS) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "a restore names at most " + MAX_TOPICS + " topics: restore them in parts, or restore all topics");
+        }
+        if (asked.replicationFactor() < 0) {
+            throw new RequestException(
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
+                    "a replication factor is 1 or more, not " + asked.replicationFactor());
+        }
+        RestoreBackup request = new RestoreBackup(
+                asked.id(),
+                asked.backup(),
+                allowed(asked.store()),
+                asked.topics(),
+                asked.newName(),
+                asked.replicationFactor(),
+                asked.skipsGroups(),
+                asked.skipsSchemas());
+        return new RestoreBackup.Result(new RestoreChecks(cluster(), parts.states(), parts.archives()).begin(request));
+    }
+
+    private ResumeRetention.Result resume(ResumeRetention request) throws InterruptedException {
+        List<String> names = new CopyOnWriteArrayList<>();
+        cluster().change(image -> {
+            List<ClusterImage.Topic> topics = RestoreDecisions.paused(image, request.topics());
+            names.addAll(topics.stream().map(ClusterImage.Topic::name).toList());
+            return topics.isEmpty()
+                    ? List.of()
+                    : List.of(new ClusterRecord.RetentionPaused(
+                            topics.stream().map(ClusterImage.Topic::id).toList(), false));
+        });
+        return new ResumeRetention.Result(names);
+    }
+
+    /** Does the work if this broker leads the metadata; otherwise passes the request on, once. A new cluster raises its level within seconds. */
+    private <R extends Response> R onLeader(Request<R> request, RequestContext client, Duration timeout, Work<R> work)
+            throws InterruptedException {
+        KernelServices kernel = cluster().kernel();
+        var _ = kernel.metadata().await(image -> image.level().includes(FeatureLevel.BACKUPS), Duration.ofSeconds(3));
+        cluster().image().level().require(FeatureLevel.BACKUPS, "backups");
+        boolean passesOn = !kernel.leader().isBroker(client);
+        return ClusterCaller.retry(passesOn ? LEADER_WAIT : Duration.ZERO, LEADER_PAUSE, ClusterCaller.NOT_DONE, _ -> {
+            if (cluster().leads()) {
+                return withStore(work);
+            }
+            BrokerId leader = kernel.metadata()
+                    .leader()
+                    .filter(other -> passesOn && !other.equals(kernel.self()))
+                    .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, RecoveryAdvice.NO_LEADER));
+            return kernel.peers()
+                    .askWhile(() -> kernel.metadata().leader().equals(Optional.of(leader)), leader, request, timeout);
+        });
+    }
+
+    /** The plugin has tried again already, so a client should not. */
+    private static <R> R withStore(Work<R> work) throws InterruptedException {
+        try {
+            return work.run();
+        } catch (ObjectStoreException e) {
+            throw new RequestException(
+                    ErrorCode.OBJECT_STORE_FAILED, Printable.message(String.valueOf(e.getMessage())));
+        }
+    }
+}

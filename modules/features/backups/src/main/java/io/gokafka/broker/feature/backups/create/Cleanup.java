@@ -1,0 +1,104 @@
+package io.gokafka.broker.feature.backups.create;
+
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.backups.store.Archive;
+import io.gokafka.broker.feature.backups.store.BackupId;
+import io.gokafka.broker.metadata.ClusterImage;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.UUID;
+
+/**
+ * Deletes expired backups, and the objects that no backup needs. Runs after a good backup, on the thread that makes backups. So no backup of this
+ * broker is running, and the newest point is this cluster's own.
+ *
+ * <p>Points are deleted after the sweep, so their objects stay until the next sweep. Another cluster may be restoring such a point.
+ *
+ * <p>A replaced leader may still be here. That broker deletes no object of a later term, and none of its newest point, from which the next leader
+ * goes on. A replaced leader may also still be writing its point, so the objects of earlier terms stay for a while.
+ */
+final class Cleanup {
+    private static final System.Logger LOG = System.getLogger(Cleanup.class.getName());
+
+    /** Longer than the writing of a point can take. */
+    private static final Duration GRACE = Duration.ofMinutes(15);
+
+    /** A sweep reads every point, so cleanups are rarer than backups. */
+    private static final int SWEEPS_IN_A_RETENTION = 14;
+
+    private static final Duration LONGEST_SWEEP_INTERVAL = Duration.ofDays(1);
+    private static final int MAX_DELETIONS = 100_000;
+
+    private final BackupParts parts;
+    private final BackupSchedule schedule;
+    private long term;
+    private long leadsSince;
+    private long nextSweep = System.nanoTime();
+
+    Cleanup(BackupParts parts, BackupSchedule schedule) {
+        this.parts = parts;
+        this.schedule = schedule;
+    }
+
+    /** Notes that this broker leads the metadata in a term. */
+    void leadsIn(long now) {
+        if (now != term) {
+            term = now;
+            leadsSince = System.nanoTime();
+        }
+    }
+
+    /** Cleans up if that is due. A failure is logged. */
+    void run(long ownTerm) throws InterruptedException {
+        long interval =
+                Math.min(schedule.retention().toNanos() / SWEEPS_IN_A_RETENTION, LONGEST_SWEEP_INTERVAL.toNanos());
+        if (System.nanoTime() - nextSweep < 0 || System.nanoTime() - leadsSince < Math.min(interval, GRACE.toNanos())) {
+            return;
+        }
+        Archive archive = parts.archives().own();
+        try {
+            if (!sweep(archive, ownTerm)) {
+                return;
+            }
+        } catch (RequestException | ObjectStoreException e) {
+            LOG.log(Level.WARNING, "the objects of deleted backups stay for now: {0}", e.getMessage());
+        }
+        nextSweep = System.nanoTime() + interval;
+        try {
+            expire(archive, ownTerm);
+        } catch (RequestException | ObjectStoreException e) {
+            LOG.log(Level.WARNING, "expired backups stay for now: {0}", e.getMessage());
+        }
+    }
+
+    private void expire(Archive archive, long ownTerm) throws InterruptedException {
+        for (BackupId id : schedule.expired(archive.ids())) {
+            if (!isBeingRestored(id, parts.confirmedIn(ownTerm))) {
+                archive.delete(id);
+                LOG.log(Level.INFO, "backup {0} has expired, and is deleted", id);
+            }
+        }
+    }
+
+    private static boolean isBeingRestored(BackupId id, ClusterImage image) {
+        return image.backups()
+                .runningRestore()
+                .filter(restore -> restore.backup().equals(id.toString()))
+                .isPresent();
+    }
+
+    /** A point that cannot be read may need any object, so nothing is deleted then. Returns false when more objects are to be deleted. */
+    private boolean sweep(Archive archive, long ownTerm) throws InterruptedException {
+        boolean isAlone = System.nanoTime() - leadsSince >= GRACE.toNanos();
+        var _ = parts.confirmedIn(ownTerm);
+        IdFilter needed = new IdFilter(UUID.randomUUID().getLeastSignificantBits());
+        for (BackupId id : archive.ids()) {
+            archive.point(id).objects().forEach(object -> needed.add(object.id()));
+        }
+        int deleted = archive.deleteObjects(
+                name -> !needed.mayHave(name.id()) && (name.term() == ownTerm || (isAlone && name.term() < ownTerm)),
+                MAX_DELETIONS);
+        return deleted < MAX_DELETIONS;
+    }
+}

@@ -1,0 +1,205 @@
+package io.gokafka.broker.feature.backups.create;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportPartition;
+import io.gokafka.api.request.HoldCommits;
+import io.gokafka.api.request.PinLogs;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.broker.feature.backups.store.Parallel;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.broker.transfer.PortableState;
+import io.gokafka.broker.transfer.StateLayout;
+import io.gokafka.broker.transfer.StateParts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Notes one moment of the cluster, in which each transaction has all of its commit markers or none.
+ *
+ * <p>Each coordinator answers the hold when its earlier commits have their markers. The positions and the ends are read after all those answers.
+ * Each coordinator then confirms that it has decided no commit since. So every commit lies wholly before or wholly after the readings. The
+ * positions are read before the ends, so a group that has passed a record has its results in the backup.
+ *
+ * <p>For one thread and one attempt. Errors: a retriable {@link RequestException} when the moment was not caught.
+ */
+final class CutTaker {
+    private static final Duration PIN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration HOLD_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A partition of an internal topic, and the kind of state that is asked for. */
+    private record Source(BrokerId leader, int partition, String kind) {}
+
+    private final BackupParts parts;
+    private final ClusterCaller cluster;
+    private final UUID attempt = UUID.randomUUID();
+    private final Set<BrokerId> pinning = new TreeSet<>();
+
+    CutTaker(BackupParts parts) {
+        this.parts = parts;
+        this.cluster = parts.cluster();
+    }
+
+    /** Names the pins. */
+    UUID attempt() {
+        return attempt;
+    }
+
+    /** Leaves the logs pinned, also after a failure. {@code stored} are the objects that the store has of each log. */
+    Cut take(Map<PartitionKey, List<LogObject>> stored) throws InterruptedException {
+        ClusterImage before = parts.confirmedImage();
+        long index = cluster.kernel().metadata().latest().index();
+        List<Source> coordinators = sources(before, TopicNames.TRANSACTION_STATE, "");
+        List<Source> groups = groupSources(before);
+        pin(before, stored);
+        var _ = positions(groups, index); // a coordinator that is away or slow to start must not prolong the hold
+
+        long began = System.nanoTime();
+        Map<Source, HoldCommits.Result> held;
+        Map<Source, HoldCommits.Result> released;
+        Map<String, Map<String, byte[]>> positions;
+        Map<BrokerId, List<PinLogs.Noted>> logs;
+        try {
+            held = hold(coordinators, false);
+            positions = positions(groups, index);
+            logs = step(PinLogs.Step.NOTE, HOLD_TIMEOUT);
+            released = hold(coordinators, true);
+        } catch (RequestException e) {
+            ClusterCaller.forEach(coordinators, this::releaseQuietly);
+            throw e;
+        }
+        Duration hold = coordinators.isEmpty() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - began);
+        long time = parts.clock().millis();
+
+        require(held.equals(released), "a transaction was committed, or its coordinator has changed");
+        var _ = step(PinLogs.Step.CONFIRM, PIN_TIMEOUT);
+        ClusterImage after = parts.confirmedImage();
+        require(partitionCounts(before).equals(partitionCounts(after)), "a topic was created, enlarged or deleted");
+        return new Cut(after, time, hold, logs, positions);
+    }
+
+    private static void require(boolean isSo, String otherwise) {
+        if (!isSo) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, "while the backup noted the ends of the logs, " + otherwise);
+        }
+    }
+
+    /** With the internal topics: a first transaction or a first group makes new coordinators. */
+    private static Map<UUID, Integer> partitionCounts(ClusterImage image) {
+        return image.topics().values().stream()
+                .filter(topic -> !image.isRestoring(topic.id()))
+                .collect(Collectors.toMap(ClusterImage.Topic::id, ClusterImage.Topic::partitionCount));
+    }
+
+    private List<Source> groupSources(ClusterImage image) {
+        List<Source> sources = new ArrayList<>();
+        for (PortableState<?> state : parts.states().all()) {
+            if (state.layout() instanceof StateLayout.Positions(String topic)) {
+                sources.addAll(sources(image, topic, state.kind()));
+            }
+        }
+        return sources;
+    }
+
+    private List<Source> sources(ClusterImage image, String topic, String kind) {
+        return IntStream.range(
+                        0,
+                        image.topic(topic)
+                                .map(ClusterImage.Topic::partitionCount)
+                                .orElse(0))
+                .mapToObj(number -> new Source(leaderOf(topic, number), number, kind))
+                .toList();
+    }
+
+    private BrokerId leaderOf(String topic, int partition) {
+        ClusterDirectory directory = cluster.kernel().directory();
+        return directory
+                .leader(topic, partition)
+                .filter(directory::isReachable)
+                .orElseThrow(() -> new RequestException(
+                        ErrorCode.NO_LEADER, "partition " + topic + "-" + partition + " has no leader"));
+    }
+
+    private void pin(ClusterImage image, Map<PartitionKey, List<LogObject>> stored) throws InterruptedException {
+        Map<BrokerId, List<PinLogs.Log>> byLeader = new TreeMap<>();
+        for (ClusterImage.Topic topic : Cut.topicsOf(image)) {
+            for (int number = 0; number < topic.partitionCount(); number++) {
+                List<LogObject> objects = stored.getOrDefault(new PartitionKey(topic.id(), number), List.of());
+                byLeader.computeIfAbsent(leaderOf(topic.name(), number), _ -> new ArrayList<>())
+                        .add(
+                                objects.isEmpty()
+                                        ? new PinLogs.Log(topic.id(), number, 0, 0)
+                                        : new PinLogs.Log(
+                                                topic.id(),
+                                                number,
+                                                objects.getLast().end(),
+                                                objects.getLast().fingerprint()));
+            }
+        }
+        pinning.addAll(byLeader.keySet());
+        Parallel.forEach(byLeader.entrySet(), byLeader.size(), each -> {
+            var _ = cluster.ask(each.getKey(), new PinLogs(attempt, PinLogs.Step.PIN, each.getValue()), PIN_TIMEOUT);
+        });
+    }
+
+    private Map<BrokerId, List<PinLogs.Noted>> step(PinLogs.Step step, Duration timeout) throws InterruptedException {
+        return Parallel.map(
+                pinning,
+                pinning.size(),
+                broker -> cluster.ask(broker, new PinLogs(attempt, step, List.of()), timeout)
+                        .logs());
+    }
+
+    private Map<Source, HoldCommits.Result> hold(List<Source> coordinators, boolean releases)
+            throws InterruptedException {
+        return Parallel.map(
+                coordinators,
+                coordinators.size(),
+                each -> cluster.ask(each.leader(), new HoldCommits(each.partition(), attempt, releases), HOLD_TIMEOUT));
+    }
+
+    private void releaseQuietly(Source coordinator) throws InterruptedException {
+        askQuietly(coordinator.leader(), new HoldCommits(coordinator.partition(), attempt, true));
+    }
+
+    private Map<String, Map<String, byte[]>> positions(List<Source> sources, long index) throws InterruptedException {
+        Map<String, Map<String, byte[]>> byKind = new TreeMap<>();
+        Parallel.map(
+                        sources,
+                        sources.size(),
+                        each -> cluster.ask(
+                                each.leader(), new ExportPartition(each.kind(), each.partition(), index), HOLD_TIMEOUT))
+                .forEach((source, answer) -> byKind.computeIfAbsent(source.kind(), _ -> new TreeMap<>())
+                        .putAll(StateParts.of(answer.data())));
+        return byKind;
+    }
+
+    /** Ends the pins. */
+    void release() throws InterruptedException {
+        ClusterCaller.forEach(
+                pinning, broker -> askQuietly(broker, new PinLogs(attempt, PinLogs.Step.RELEASE, List.of())));
+    }
+
+    private void askQuietly(BrokerId broker, Request<?> release) throws InterruptedException {
+        try {
+            var _ = cluster.ask(broker, release, HOLD_TIMEOUT);
+        } catch (RequestException _) {
+            // Holds and pins end by themselves.
+        }
+    }
+}

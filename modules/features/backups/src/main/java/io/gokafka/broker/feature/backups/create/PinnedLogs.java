@@ -1,0 +1,197 @@
+package io.gokafka.broker.feature.backups.create;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PinLogs;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.UploadLog;
+import io.gokafka.broker.feature.backups.store.Archive;
+import io.gokafka.broker.feature.backups.store.Archives;
+import io.gokafka.broker.feature.backups.store.LogContent;
+import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.broker.feature.backups.store.StoreChecks;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.partition.LogPin;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.request.ClusterCaller;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The logs that this broker has pinned for a backup, and their uploads. A new attempt ends the pins of the attempt before.
+ *
+ * <p>Threading: safe for use by several threads; the requests block.
+ */
+public final class PinnedLogs {
+    private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Pins end by themselves when the backup's broker has been silent for this time. */
+    private static final Duration LEASE = StoreChecks.STORE_TIMEOUT.plusMinutes(1);
+
+    private static final class Attempt {
+        final UUID id;
+        final Map<PartitionKey, LogPin> pins = new LinkedHashMap<>();
+        final Set<PartitionKey> continued = ConcurrentHashMap.newKeySet();
+        final Map<PartitionKey, Long> ends = new ConcurrentHashMap<>();
+        volatile long usedAt = System.nanoTime();
+
+        Attempt(UUID id) {
+            this.id = id;
+        }
+    }
+
+    private final ClusterCaller cluster;
+    private final Archives archives;
+    private final AtomicReference<@Nullable Attempt> current = new AtomicReference<>();
+
+    /** Pins nothing. */
+    public PinnedLogs(ClusterCaller cluster, Archives archives) {
+        this.cluster = cluster;
+        this.archives = archives;
+    }
+
+    /** See {@link PinLogs}. */
+    public PinLogs.Result step(PinLogs request) throws InterruptedException {
+        switch (request.step()) {
+            case PIN -> pin(request);
+            case NOTE -> {
+                return note(attempt(request.attempt()));
+            }
+            case CONFIRM -> proveLeadership(attempt(request.attempt()));
+            case RELEASE -> releaseIf(attempt -> attempt.id.equals(request.attempt()));
+        }
+        return new PinLogs.Result(List.of());
+    }
+
+    private void pin(PinLogs request) throws InterruptedException {
+        Map<PartitionKey, Partition> partitions = new LinkedHashMap<>();
+        request.logs().forEach(log -> partitions.put(keyOf(log), led(keyOf(log))));
+        Attempt attempt = new Attempt(request.attempt());
+        partitions.forEach((key, partition) -> attempt.pins.put(key, partition.pin()));
+        close(current.getAndSet(attempt));
+        proveLeadership(attempt);
+        for (PinLogs.Log log : request.logs()) {
+            LogPin pin = pinOf(attempt, keyOf(log));
+            if (pin.continues(new LogPin.Position(log.storedEnd(), log.fingerprint()))) {
+                attempt.continued.add(keyOf(log));
+                pin.keepFrom(log.storedEnd());
+            }
+        }
+    }
+
+    private static PartitionKey keyOf(PinLogs.Log log) {
+        return new PartitionKey(log.topicId(), log.partition());
+    }
+
+    private Partition led(PartitionKey key) {
+        if (cluster.kernel().hosted().find(key).orElse(null) instanceof Partition partition
+                && partition.replica().isLeaderReady()) {
+            return partition;
+        }
+        String topic = cluster.image()
+                .topicNames()
+                .getOrDefault(key.topic(), key.topic().toString());
+        throw new RequestException(
+                ErrorCode.NO_LEADER, "the leader of partition " + topic + "-" + key.partition() + " is not ready");
+    }
+
+    private void proveLeadership(Attempt attempt) throws InterruptedException {
+        var _ = cluster.await(
+                CompletableFuture.allOf(attempt.pins.values().stream()
+                                .map(LogPin::proveLeadership)
+                                .toArray(CompletableFuture<?>[]::new))
+                        .thenApply(_ -> true),
+                PROOF_TIMEOUT);
+    }
+
+    private static PinLogs.Result note(Attempt attempt) {
+        List<PinLogs.Noted> logs = new ArrayList<>();
+        attempt.pins.forEach((key, pin) -> {
+            LogPin.Noted noted = pin.note();
+            attempt.ends.put(key, noted.end());
+            logs.add(new PinLogs.Noted(
+                    key.topic(),
+                    key.partition(),
+                    noted.start(),
+                    noted.end(),
+                    noted.tombstonesBelow(),
+                    noted.bytes(),
+                    attempt.continued.contains(key)));
+        });
+        return new PinLogs.Result(logs);
+    }
+
+    /** See {@link UploadLog}. */
+    public UploadLog.Result upload(UploadLog request) throws InterruptedException {
+        Attempt attempt = attempt(request.attempt());
+        PartitionKey key = new PartitionKey(request.topicId(), request.partition());
+        LogPin pin = pinOf(attempt, key);
+        Archive archive = archives.own();
+        LogObject object =
+                archives.transfer(LogContent.MAX_BATCH_BYTES + 2L * pin.maxBatchBytes(request.from()), () -> {
+                    LogContent content = new LogContent(key, request.from());
+                    LogPin.Position end = pin.read(request.from(), LogContent.MAX_BATCH_BYTES, content::add);
+                    ByteBuffer bytes = content.toBuffer();
+                    UUID random = UUID.randomUUID();
+                    LogObject made = new LogObject(
+                            key,
+                            request.from(),
+                            end.end(),
+                            request.term(),
+                            random.getMostSignificantBits() ^ random.getLeastSignificantBits(),
+                            bytes.remaining(),
+                            LogContent.checksum(bytes),
+                            end.fingerprint());
+                    archive.write(made, bytes);
+                    return made;
+                });
+        if (object.end() == attempt.ends.getOrDefault(key, -1L)) {
+            pin.close();
+        }
+        return new UploadLog.Result(object.id(), object.end(), object.size(), object.checksum(), object.fingerprint());
+    }
+
+    private Attempt attempt(UUID id) {
+        Attempt attempt = current.get();
+        if (attempt == null || !attempt.id.equals(id)) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, "broker " + cluster.kernel().self() + " has lost the backup's pins");
+        }
+        attempt.usedAt = System.nanoTime();
+        return attempt;
+    }
+
+    private static LogPin pinOf(Attempt attempt, PartitionKey key) {
+        return Optional.ofNullable(attempt.pins.get(key))
+                .orElseThrow(() -> new RequestException(ErrorCode.INVALID_REQUEST, "the log is not pinned"));
+    }
+
+    /** Ends pins that nobody uses any more. */
+    public void expire() {
+        releaseIf(attempt -> System.nanoTime() - attempt.usedAt > LEASE.toNanos());
+    }
+
+    private void releaseIf(Predicate<Attempt> isOver) {
+        Attempt attempt = current.get();
+        if (attempt != null && isOver.test(attempt) && current.compareAndSet(attempt, null)) {
+            close(attempt);
+        }
+    }
+
+    private static void close(@Nullable Attempt attempt) {
+        if (attempt != null) {
+            attempt.pins.values().forEach(LogPin::close);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.gokafka.broker.feature.backups.store;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.broker.extension.ObjectStores;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** The object stores that a broker has open, and the memory for their objects. Safe for use by several threads. */
+public final class Archives implements AutoCloseable {
+    private static final int MAX_OTHERS = 8;
+    private static final int MAX_URL = 1_000;
+
+    /** A transfer of one object. */
+    public interface Transfer<T> {
+        /** Runs while the object may be in memory. */
+        T run() throws InterruptedException;
+    }
+
+    private final ObjectStores plugins;
+    private final String ownUrl;
+    private final Limits limits;
+    private final Semaphore transfers;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** By URL; the store that was used last comes last. */
+    private final Map<String, Archive> open = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Opens nothing. {@code ownUrl} is empty for a broker without a store. */
+    public Archives(ObjectStores plugins, String ownUrl, Limits limits) {
+        this.plugins = plugins;
+        this.ownUrl = ownUrl;
+        this.limits = limits;
+        this.transfers = new Semaphore(limits.transferBytes(), true);
+    }
+
+    /** A store's URL in the form in which URLs are compared. Throws {@link IllegalArgumentException}, which does not quote the text. */
+    public static String normalized(String url) {
+        try {
+            URI location = new URI(url.strip());
+            if (url.length() <= MAX_URL
+                    && location.isAbsolute()
+                    && !location.isOpaque()
+                    && !url.contains("@")
+                    && location.getQuery() == null
+                    && location.getFragment() == null) {
+                String path = location.normalize().getRawPath().replaceAll("/+$", "");
+                return location.getScheme() + "://" + Objects.requireNonNullElse(location.getRawAuthority(), "")
+                        + (path.isEmpty() && location.getRawAuthority() == null ? "/" : path);
+            }
+        } catch (URISyntaxException _) {
+            // Refused below.
+        }
+        throw new IllegalArgumentException(
+                "an object store is written as s3://BUCKET/PREFIX or file:///FOLDER, without blanks, credentials and queries");
+    }
+
+    /** The setting {@code object-store}; empty for none. */
+    public String ownUrl() {
+        return ownUrl;
+    }
+
+    /** The limits of this broker. */
+    public Limits limits() {
+        return limits;
+    }
+
+    /** Opens the own store, if there is one, so that a wrong setting stops the broker's start. Throws {@link ConfigException}. */
+    public void openOwn() {
+        if (!ownUrl.isEmpty()) {
+            open.put(ownUrl, new Archive(plugins.open(URI.create(ownUrl)), ownUrl, limits));
+        }
+    }
+
+    /** This broker's own store. */
+    public Archive own() throws InterruptedException {
+        return of("");
+    }
+
+    /** The store with a normalized URL, or the own store for an empty URL. Throws {@link ObjectStoreException}. */
+    public Archive of(String url) throws InterruptedException {
+        String wanted = url.isEmpty() ? ownUrl : url;
+        if (wanted.isEmpty()) {
+            throw ObjectStoreException.refused(
+                    "the broker has no object store: set object-store on every broker, as s3://BUCKET/PREFIX or file:///FOLDER");
+        }
+        lock.lockInterruptibly();
+        try {
+            Archive archive =
+                    open.computeIfAbsent(wanted, _ -> new Archive(plugins.open(URI.create(wanted)), wanted, limits));
+            if (open.size() > MAX_OTHERS + 1) {
+                open.keySet().stream()
+                        .filter(each -> !each.equals(ownUrl))
+                        .findFirst()
+                        .map(open::remove)
+                        .ifPresent(Archive::close);
+            }
+            return archive;
+        } catch (ConfigException e) {
+            throw ObjectStoreException.refused(String.valueOf(e.getMessage()));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits for memory, and makes a transfer. A transfer that needs all memory or more runs alone. */
+    public <T> T transfer(long bytes, Transfer<T> transfer) throws InterruptedException {
+        int taken = Math.clamp(bytes, 0, limits.transferBytes());
+        transfers.acquire(taken);
+        try {
+            return transfer.run();
+        } finally {
+            transfers.release(taken);
+        }
+    }
+
+    @Override
+    public void close() {
+        lock.lock();
+        try {
+            open.values().forEach(Archive::close);
+            open.clear();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.gokafka.broker.feature.backups.store;
+
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatches;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/** Builds and parses the bytes of a {@link LogObject}. For one thread. */
+public final class LogContent {
+    /** With its header, the largest usual object fills two regions of the heap. */
+    public static final int MAX_BATCH_BYTES = (8 << 20) - 1024;
+
+    private static final int MAGIC = 0x474b_4c4f; // GKLO
+    private static final int VERSION = 1;
+    private static final int HEADER_BYTES = 36;
+    private static final int FIRST_CAPACITY = 64 << 10;
+
+    private ByteBuffer bytes = ByteBuffer.allocate(FIRST_CAPACITY);
+
+    /** Begins an object. */
+    public LogContent(PartitionKey partition, long from) {
+        bytes.put(header(partition, from));
+    }
+
+    private static ByteBuffer header(PartitionKey partition, long from) {
+        return ByteBuffer.allocate(HEADER_BYTES)
+                .putInt(MAGIC)
+                .putInt(VERSION)
+                .putLong(partition.topic().getMostSignificantBits())
+                .putLong(partition.topic().getLeastSignificantBits())
+                .putInt(partition.partition())
+                .putLong(from)
+                .flip();
+    }
+
+    /** Adds the next batch. */
+    public void add(RecordBatch batch) {
+        if (bytes.remaining() < batch.sizeInBytes()) {
+            int capacity = Math.max(
+                    bytes.position() + batch.sizeInBytes(),
+                    Math.min(12 * bytes.capacity(), HEADER_BYTES + MAX_BATCH_BYTES));
+            bytes = ByteBuffer.allocate(capacity).put(bytes.flip());
+        }
+        bytes.put(batch.buffer().duplicate());
+    }
+
+    /** The object. */
+    public ByteBuffer toBuffer() {
+        return bytes.slice(0, bytes.position());
+    }
+
+    /** The CRC-32C of a buffer's remaining bytes. */
+    public static int checksum(ByteBuffer content) {
+        CRC32C crc = new CRC32C();
+        crc.update(content.duplicate());
+        return (int) crc.getValue();
+    }
+
+    /** The batches of an object; empty when the bytes are not those that were uploaded. */
+    static Optional<RecordBatches> batches(LogObject object, ByteBuffer content) {
+        boolean isWhole = content.remaining() == object.size()
+                && checksum(content) == object.checksum()
+                && content.slice(0, HEADER_BYTES).equals(header(object.partition(), object.from()));
+        return isWhole
+                ? Optional.of(RecordBatches.in(content.slice(HEADER_BYTES, object.size() - HEADER_BYTES)))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,187 @@
+package io.gokafka.broker.feature.backups.store;
+
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.api.record.InvalidBatchException;
+import io.gokafka.api.request.Backup;
+import io.gokafka.api.security.ScramCredential;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.transfer.StateParts;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The bytes of a {@link Point}. Later versions must go on reading these bytes. */
+final class PointCodec {
+    /** The summary lies within so many bytes at the start. */
+    static final int HEAD_BYTES = 256;
+
+    private static final int MAGIC = 0x474b_4250; // GKBP
+    private static final int VERSION = 1;
+    private static final int SECTION_HEADER = 2 * Integer.BYTES;
+
+    private PointCodec() {}
+
+    static ByteBuffer encode(Point point) {
+        Backup summary = point.summary();
+        byte[] head = new ByteWriter()
+                .number(VERSION)
+                .text(summary.id())
+                .number(summary.time())
+                .number(summary.topics())
+                .number(summary.bytes())
+                .number(summary.uploadedBytes())
+                .number(summary.hold())
+                .toBytes();
+        byte[] body = body(point);
+        ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + 2 * SECTION_HEADER + head.length + body.length)
+                .putInt(MAGIC);
+        for (byte[] section : List.of(head, body)) {
+            out.putInt(section.length)
+                    .putInt(LogContent.checksum(ByteBuffer.wrap(section)))
+                    .put(section);
+        }
+        return out.flip();
+    }
+
+    private static byte[] body(Point point) {
+        ByteWriter out = new ByteWriter()
+                .text(point.clusterId())
+                .number(point.level())
+                .number(point.topics().size());
+        for (Point.Topic topic : point.topics()) {
+            out.text(topic.name()).text(topic.id().toString()).number(topic.replicationFactor());
+            write(out, topic.configs());
+            out.number(topic.logs().size());
+            topic.logs().forEach(log -> write(out, log));
+        }
+        write(out, point.settings());
+        out.number(point.users().size());
+        point.users()
+                .forEach((name, credentials) -> out.text(name)
+                        .texts(credentials.stream()
+                                .map(ScramCredential::encoded)
+                                .toList()));
+        out.number(point.states().size());
+        point.states().forEach((kind, parts) -> out.text(kind).bytes(StateParts.toBytes(parts)));
+        return out.toBytes();
+    }
+
+    private static void write(ByteWriter out, Map<String, String> settings) {
+        out.number(settings.size());
+        new TreeMap<>(settings).forEach((name, value) -> out.text(name).text(value));
+    }
+
+    private static void write(ByteWriter out, Point.Log log) {
+        out.number(log.start()).number(log.end()).number(log.objects().size());
+        for (LogObject each : log.objects()) {
+            out.number(each.from())
+                    .number(each.end() - each.from())
+                    .number(each.term())
+                    .number(each.id())
+                    .number(each.size())
+                    .number(each.checksum())
+                    .number(each.fingerprint());
+        }
+    }
+
+    /** The summary at the start of a point; empty when the bytes are damaged. Throws {@link ObjectStoreException} for a later format. */
+    static Optional<Backup> summary(ByteBuffer content) {
+        return readSummary(content.duplicate());
+    }
+
+    private static Optional<Backup> readSummary(ByteBuffer in) {
+        return in.remaining() < Integer.BYTES || in.getInt() != MAGIC
+                ? Optional.empty()
+                : section(in).map(PointCodec::summaryOf);
+    }
+
+    private static Backup summaryOf(ByteReader in) {
+        long version = in.number();
+        if (version != VERSION) {
+            throw ObjectStoreException.refused("the backup has format " + version
+                    + ", and this version of gokafka reads format " + VERSION + ": upgrade the brokers");
+        }
+        return new Backup(in.text(), in.number(), in.integer(), in.number(), in.number(), in.number());
+    }
+
+    /** As {@link #summary}, of the whole point. */
+    static Optional<Point> decode(ByteBuffer content) {
+        ByteBuffer in = content.duplicate();
+        try {
+            return readSummary(in)
+                    .flatMap(summary ->
+                            section(in).filter(_ -> !in.hasRemaining()).map(body -> pointOf(summary, body)));
+        } catch (IllegalArgumentException | ArithmeticException | BufferUnderflowException | InvalidBatchException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<ByteReader> section(ByteBuffer in) {
+        int length = in.remaining() < SECTION_HEADER ? -1 : in.getInt();
+        if (length < 0 || length > in.remaining() - Integer.BYTES) {
+            return Optional.empty();
+        }
+        int checksum = in.getInt();
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return LogContent.checksum(ByteBuffer.wrap(bytes)) == checksum
+                ? Optional.of(new ByteReader(bytes))
+                : Optional.empty();
+    }
+
+    private static Point pointOf(Backup summary, ByteReader in) {
+        Point point = new Point(
+                summary,
+                in.text(),
+                in.integer(),
+                list(in, _ -> topicOf(in)),
+                map(in, in::text),
+                map(in, () -> list(in, _ -> ScramCredential.parse(in.text()))),
+                map(in, () -> StateParts.of(in.bytes())));
+        in.end();
+        return point;
+    }
+
+    private static Point.Topic topicOf(ByteReader in) {
+        String name = in.text();
+        UUID id = UUID.fromString(in.text());
+        return new Point.Topic(
+                name, id, in.integer(), map(in, in::text), list(in, number -> logOf(new PartitionKey(id, number), in)));
+    }
+
+    private static Point.Log logOf(PartitionKey partition, ByteReader in) {
+        return new Point.Log(in.number(), in.number(), list(in, _ -> {
+            long from = in.number();
+            return new LogObject(
+                    partition,
+                    from,
+                    from + in.number(),
+                    in.number(),
+                    in.number(),
+                    in.integer(),
+                    in.integer(),
+                    in.number());
+        }));
+    }
+
+    private static <T> List<T> list(ByteReader in, IntFunction<T> item) {
+        return IntStream.range(0, in.length()).mapToObj(item).toList();
+    }
+
+    private static <T> Map<String, T> map(ByteReader in, Supplier<T> value) {
+        Map<String, T> map = new TreeMap<>();
+        for (int left = in.length(); left > 0; left--) {
+            map.put(in.text(), value.get());
+        }
+        return map;
+    }
+}

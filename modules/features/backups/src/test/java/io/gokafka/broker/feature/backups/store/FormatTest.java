@@ -1,0 +1,84 @@
+package io.gokafka.broker.feature.backups.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gokafka.api.request.Backup;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Format 1 must stay readable. The bytes here are never changed; a new format gets bytes of its own. */
+final class FormatTest {
+    private static final PartitionKey LOG = new PartitionKey(new UUID(1, 2), 0);
+    private static final LogObject OBJECT = new LogObject(LOG, 3, 9, 7, -2, 36, 5, 1L << 32);
+    private static final Point POINT = new Point(
+            new Backup("42-20261230T045000Z", 1_798_606_200_000L, 1, 36, 36, 12),
+            "cluster",
+            14,
+            List.of(new Point.Topic(
+                    "orders",
+                    LOG.topic(),
+                    3,
+                    Map.of("retention.ms", "-1"),
+                    List.of(new Point.Log(4, 9, List.of(OBJECT))))),
+            Map.of("min.insync.replicas", "2"),
+            Map.of("deleted", List.of()),
+            Map.of("offsets", Map.of()));
+    private static final ByteBuffer BYTES = ByteBuffer.wrap(HexFormat.of()
+            .parseHex("474b42500000001f29a75480022634322d3230323631323330543034353030305a80f3c4d4d8680248481800000083b0"
+                    + "cf41600e636c75737465721c020c6f72646572734830303030303030302d303030302d303030312d303030302d303030"
+                    + "303030303030303032060218726574656e74696f6e2e6d73042d3102081202060c0e03480a808080802002266d696e2e"
+                    + "696e73796e632e7265706c696361730232020e64656c6574656400020e6f6666736574730200"));
+
+    @Test
+    void aPointHasTheBytesOfFormatOne() {
+        assertEquals(
+                HexFormat.of().formatHex(BYTES.array()),
+                HexFormat.of().formatHex(PointCodec.encode(POINT).array()));
+        assertEquals(Optional.of(POINT), PointCodec.decode(BYTES));
+    }
+
+    @Test
+    void anObjectHasTheKeyAndTheHeaderOfFormatOne() {
+        assertEquals(
+                "logs/00000000-0000-0001-0000-000000000002/0-00000000000000000003-7-fffffffffffffffe", OBJECT.key());
+        assertEquals(Optional.of(new LogObject.Name(7, -2)), LogObject.Name.of(OBJECT.key()));
+        assertEquals(
+                ByteBuffer.wrap(HexFormat.of()
+                        .parseHex("474b4c4f0000000100000000000000010000000000000002000000000000000000000003")),
+                new LogContent(LOG, 3).toBuffer());
+    }
+
+    @Test
+    void everyFlippedBitAndEveryCutOfAPointIsFound() {
+        for (int bit = 0; bit < 8 * BYTES.limit(); bit++) {
+            byte[] damaged = BYTES.array().clone();
+            damaged[bit / 8] ^= (byte) (1 << bit % 8);
+            assertEquals(Optional.empty(), PointCodec.decode(ByteBuffer.wrap(damaged)), "bit " + bit);
+            assertEquals(Optional.empty(), PointCodec.decode(BYTES.slice(0, bit / 8)), "length " + bit / 8);
+        }
+    }
+
+    @Test
+    void urlsThatMeanOneStoreAreEqualAndNoneHasASecret() {
+        assertEquals("s3://bucket/prod", Archives.normalized("s3://bucket/a/../prod/"));
+        assertEquals("file:///mnt/backups", Archives.normalized("file:/mnt/backups/"));
+        for (String url : List.of(
+                "s3://key:secret@bucket/prod",
+                "s3://key:sec/ret@bucket/prod",
+                "s3://bucket?secret=1",
+                "/mnt/secret",
+                "s3:secret")) {
+            assertFalse(String.valueOf(assertThrows(IllegalArgumentException.class, () -> Archives.normalized(url), url)
+                            .getMessage())
+                    .contains("secret"));
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.gokafka.broker.metadata;
+
+import static io.gokafka.broker.metadata.ClusterRecordCodec.readTexts;
+import static io.gokafka.broker.metadata.ClusterRecordCodec.readUuid;
+import static io.gokafka.broker.metadata.ClusterRecordCodec.writeTexts;
+import static io.gokafka.broker.metadata.ClusterRecordCodec.writeUuid;
+
+import io.gokafka.api.request.Backup;
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.api.request.RestoreBackup;
+import io.gokafka.broker.codec.StoredInput;
+import io.gokafka.broker.metadata.ClusterRecord.BackupRecord;
+import io.gokafka.broker.metadata.ClusterRecord.BackupsSet;
+import io.gokafka.broker.metadata.ClusterRecord.RestoreSet;
+import io.gokafka.broker.metadata.ClusterRecord.RetentionPaused;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The values of the {@link BackupRecord}s, in the format of {@link ClusterRecordCodec}. */
+final class BackupsCodec {
+    private BackupsCodec() {}
+
+    static RecordKind write(BackupRecord record, DataOutputStream out) throws IOException {
+        return switch (record) {
+            case BackupsSet r -> {
+                writeBackups(r, out);
+                yield RecordKind.BACKUPS_SET;
+            }
+            case RestoreSet r -> {
+                writeRequest(r.request(), out);
+                out.writeUTF(r.stage().name());
+                writeTexts(out, r.notes());
+                yield RecordKind.RESTORE_SET;
+            }
+            case RetentionPaused r -> {
+                out.writeInt(r.topics().size());
+                for (UUID topic : r.topics()) {
+                    writeUuid(out, topic);
+                }
+                out.writeBoolean(r.isPaused());
+                yield RecordKind.RETENTION_PAUSED;
+            }
+        };
+    }
+
+    private static void writeBackups(BackupsSet record, DataOutputStream out) throws IOException {
+        out.writeLong(record.askedTicket());
+        out.writeLong(record.fullTicket());
+        out.writeLong(record.answeredTicket());
+        out.writeLong(record.goodTicket());
+        out.writeUTF(record.store());
+        out.writeBoolean(record.last().isPresent());
+        if (record.last().isPresent()) {
+            Backup last = record.last().get();
+            out.writeUTF(last.id());
+            out.writeLong(last.time());
+            out.writeInt(last.topics());
+            out.writeLong(last.bytes());
+            out.writeLong(last.uploadedBytes());
+            out.writeLong(last.hold());
+        }
+        out.writeUTF(record.problem());
+        out.writeLong(record.failedAt());
+    }
+
+    static BackupsSet readBackups(DataInputStream in) throws IOException {
+        return new BackupsSet(
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readUTF(),
+                in.readBoolean() ? Optional.of(readBackup(in)) : Optional.empty(),
+                in.readUTF(),
+                in.readLong());
+    }
+
+    private static Backup readBackup(DataInputStream in) throws IOException {
+        return new Backup(in.readUTF(), in.readLong(), in.readInt(), in.readLong(), in.readLong(), in.readLong());
+    }
+
+    private static void writeRequest(RestoreBackup request, DataOutputStream out) throws IOException {
+        writeUuid(out, request.id());
+        out.writeUTF(request.backup());
+        out.writeUTF(request.store());
+        writeTexts(out, request.topics());
+        out.writeUTF(request.newName());
+        out.writeInt(request.replicationFactor());
+        out.writeBoolean(request.skipsGroups());
+        out.writeBoolean(request.skipsSchemas());
+    }
+
+    static RestoreSet readRestore(DataInputStream in) throws IOException {
+        RestoreBackup request = new RestoreBackup(
+                readUuid(in),
+                in.readUTF(),
+                in.readUTF(),
+                readTexts(in),
+                in.readUTF(),
+                in.readInt(),
+                in.readBoolean(),
+                in.readBoolean());
+        return new RestoreSet(request, DescribeBackups.Stage.valueOf(in.readUTF()), readTexts(in));
+    }
+
+    static RetentionPaused readPause(DataInputStream in) throws IOException {
+        List<UUID> topics = new ArrayList<>();
+        for (int left = StoredInput.count(in); left > 0; left--) {
+            topics.add(readUuid(in));
+        }
+        return new RetentionPaused(topics, in.readBoolean());
+    }
+}

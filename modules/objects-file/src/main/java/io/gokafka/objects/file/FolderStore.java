@@ -1,0 +1,233 @@
+package io.gokafka.objects.file;
+
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.gokafka.api.objects.ObjectStore;
+import io.gokafka.api.objects.ObjectStoreException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * A folder as an object store. An object is written under a temporary name, synced, and then gets its name. The folder itself is never created,
+ * because a missing folder may be a missing mount. Safe for use by several threads and processes.
+ */
+final class FolderStore implements ObjectStore {
+    /** No key has a dot. */
+    private static final String INCOMING = ".incoming";
+
+    private static final Pattern KEY = Pattern.compile("[\\w-]+(/[\\w-]+)*/?");
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
+    /** The JDK copies each write and read through native memory of that size. */
+    private static final int IO_BYTES = 256 << 10;
+
+    private final Path root;
+    private final AtomicBoolean isTidied = new AtomicBoolean();
+
+    FolderStore(Path root) {
+        this.root = root;
+    }
+
+    private interface Publication {
+        void publish(Path temporary, Path target) throws IOException;
+    }
+
+    @Override
+    public void put(String key, ByteBuffer content) {
+        write(key, content, (temporary, target) -> Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    @Override
+    public boolean putIfAbsent(String key, ByteBuffer content) {
+        write(key, content, FolderStore::publishIfAbsent);
+        return read(key, 0, content.remaining() + 1).filter(content::equals).isPresent();
+    }
+
+    /** A link never replaces a file. A file system without links gets a move, which checks first. */
+    private static void publishIfAbsent(Path temporary, Path target) throws IOException {
+        try {
+            try {
+                Files.createLink(target, temporary);
+            } catch (UnsupportedOperationException | FileSystemException _) {
+                Files.move(temporary, target);
+            }
+        } catch (FileAlreadyExistsException _) {
+            // The caller compares.
+        }
+    }
+
+    private void write(String key, ByteBuffer content, Publication publication) {
+        Path target = pathOf(key);
+        try {
+            Path incoming = createFolder(root.resolve(INCOMING));
+            removeAbandoned(incoming);
+            Path temporary = Files.createTempFile(incoming, "", "");
+            try {
+                writeAndSync(temporary, content.slice());
+                Path folder = createFolder(Objects.requireNonNull(target.getParent()));
+                publication.publish(temporary, target);
+                syncUpToRoot(folder);
+            } finally {
+                Files.deleteIfExists(temporary);
+            }
+        } catch (IOException e) {
+            throw failure("write", target, e);
+        }
+    }
+
+    private static void writeAndSync(Path file, ByteBuffer content) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, WRITE)) {
+            for (int at = 0; at < content.limit(); ) {
+                at += channel.write(content.slice(at, Math.min(IO_BYTES, content.limit() - at)));
+            }
+            channel.force(true);
+        }
+    }
+
+    private Path createFolder(Path folder) throws IOException {
+        requireRoot();
+        return Files.createDirectories(folder);
+    }
+
+    /** Another thread may have created a folder, and not have synced its name yet. */
+    private void syncUpToRoot(Path folder) throws IOException {
+        for (Path each = folder; each != null && each.startsWith(root); each = each.getParent()) {
+            try (FileChannel channel = FileChannel.open(each, READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    /** A killed broker leaves its temporary files behind. */
+    private void removeAbandoned(Path incoming) throws IOException {
+        if (isTidied.getAndSet(true)) {
+            return;
+        }
+        Instant limit = Files.getLastModifiedTime(incoming).toInstant().minus(ABANDONED_AFTER);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(incoming)) {
+            for (Path file : files) {
+                try {
+                    if (Files.getLastModifiedTime(file).toInstant().isBefore(limit)) {
+                        Files.delete(file);
+                    }
+                } catch (NoSuchFileException _) {
+                    // Its writer has finished.
+                }
+            }
+        }
+    }
+
+    @Override
+    public Optional<ByteBuffer> read(String key, long position, int maxBytes) {
+        Path file = pathOf(key);
+        try (FileChannel channel = FileChannel.open(file, READ)) {
+            ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(channel.size() - position, 0, maxBytes));
+            for (int at = 0; at < bytes.limit(); ) {
+                int read = channel.read(bytes.slice(at, Math.min(IO_BYTES, bytes.limit() - at)), position + at);
+                if (read < 0) {
+                    throw new EOFException("the file has become shorter");
+                }
+                at += read;
+            }
+            return Optional.of(bytes);
+        } catch (NoSuchFileException e) {
+            requireRoot();
+            return Optional.empty();
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
+    }
+
+    @Override
+    public void list(String prefix, Consumer<Listed> each) {
+        Path folder = pathOf(prefix);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                visit(file, prefix + file.getFileName(), each);
+            }
+        } catch (NoSuchFileException e) {
+            requireRoot();
+        } catch (IOException e) {
+            throw failure("list", folder, e);
+        } catch (DirectoryIteratorException e) {
+            throw failure("list", folder, Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    private void visit(Path file, String key, Consumer<Listed> each) throws IOException {
+        if (!KEY.matcher(key).matches()) {
+            return;
+        }
+        try {
+            BasicFileAttributes attributes =
+                    Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (attributes.isDirectory()) {
+                list(key + "/", each);
+            } else {
+                each.accept(new Listed(key, attributes.size()));
+            }
+        } catch (NoSuchFileException _) {
+            // Deleted meanwhile.
+        }
+    }
+
+    @Override
+    public void delete(String key) {
+        Path file = pathOf(key);
+        try {
+            requireRoot();
+            if (Files.deleteIfExists(file)) {
+                syncUpToRoot(Objects.requireNonNull(file.getParent()));
+            }
+        } catch (IOException e) {
+            throw failure("delete", file, e);
+        }
+    }
+
+    private Path pathOf(String key) {
+        if (!KEY.matcher(key).matches()) {
+            throw new IllegalArgumentException("'" + key + "' is no key of an object");
+        }
+        return root.resolve(key);
+    }
+
+    private void requireRoot() {
+        if (!Files.isDirectory(root)) {
+            throw ObjectStoreException.refused(
+                    "the folder " + root + " does not exist: create or mount the folder on every broker");
+        }
+    }
+
+    private static ObjectStoreException failure(String verb, Path path, IOException cause) {
+        String what = "cannot " + verb + " " + path + ": ";
+        return cause instanceof AccessDeniedException
+                ? ObjectStoreException.refused(
+                        what + "permission denied. Run all brokers as one user, and give the folder to that user")
+                : ObjectStoreException.unavailable(
+                        what + cause.getMessage() + ". Check the folder's free space and its mount");
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,52 @@
+package io.gokafka.objects.s3;
+
+import io.gokafka.api.objects.ObjectStoreException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+
+/** Reads an access key from a file for each request, so that a rotated key works at once. No message quotes the file. */
+record CredentialsFile(Path file) implements AwsCredentialsProvider {
+    private static final Pattern LINE = Pattern.compile("(?im)^[\\h\uFEFF]*(aws_\\w+)\\h*=\\h*[\"']?([!-~&&[^\"']]+)");
+    private static final int MAX_BYTES = 64 << 10;
+
+    @Override
+    public AwsCredentials resolveCredentials() {
+        Map<String, String> values = new HashMap<>();
+        for (Matcher line = LINE.matcher(text()); line.find(); ) {
+            if (values.put(line.group(1).toLowerCase(Locale.ROOT), line.group(2)) != null) {
+                throw refused("has several keys: keep only the key for gokafka there");
+            }
+        }
+        String id = values.get("aws_access_key_id");
+        String secret = values.get("aws_secret_access_key");
+        if (id == null || secret == null) {
+            throw refused("needs the lines aws_access_key_id=... and aws_secret_access_key=...");
+        }
+        String token = values.get("aws_session_token");
+        return token == null ? AwsBasicCredentials.create(id, secret) : AwsSessionCredentials.create(id, secret, token);
+    }
+
+    private String text() {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw refused("cannot be read: check that every broker has the file, and may read the file");
+        }
+    }
+
+    private ObjectStoreException refused(String why) {
+        return ObjectStoreException.refused("the credentials file " + file + " " + why);
+    }
+}

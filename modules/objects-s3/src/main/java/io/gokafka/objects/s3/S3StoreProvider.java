@@ -1,0 +1,49 @@
+package io.gokafka.objects.s3;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.objects.ObjectStore;
+import io.gokafka.api.objects.ObjectStoreProvider;
+import io.gokafka.api.objects.ThreadedObjectStore;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Opens stores with URLs such as {@code s3://bucket/prefix}. */
+public final class S3StoreProvider implements ObjectStoreProvider {
+    private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{1,254}");
+
+    /** For the service loader. */
+    public S3StoreProvider() {}
+
+    @Override
+    public String name() {
+        return "s3";
+    }
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return S3Settings.KEYS;
+    }
+
+    @Override
+    public ObjectStore open(URI location, Settings settings) {
+        String bucket = Objects.requireNonNullElse(location.getAuthority(), "");
+        if (!BUCKET.matcher(bucket).matches()) {
+            throw new ConfigException(
+                    "'" + location + "' names no bucket: write s3://BUCKET/PREFIX, and name the server in "
+                            + S3Settings.ENDPOINT.name());
+        }
+        String path = location.getPath().replaceAll("^/+|/+$", "");
+        S3Settings own = S3Settings.of(settings);
+        S3Store store = new S3Store(
+                S3Clients.create(own),
+                bucket,
+                path.isEmpty() ? "" : path + "/",
+                new S3Failures(location.toString(), bucket));
+        return new ThreadedObjectStore(
+                store, location.toString(), S3Clients.callTimeout(own).plus(own.timeout()));
+    }
+}

@@ -1,0 +1,21 @@
+/** The object store {@code s3}: Amazon S3, and servers with its protocol. A plugin: nothing depends on it, so nothing is exported. */
+@SuppressWarnings("module") // the digit is a part of the name S3, and no version
+module io.gokafka.objects.s3 {
+    requires io.gokafka.api;
+    requires software.amazon.awssdk.auth;
+    requires software.amazon.awssdk.awscore;
+    requires software.amazon.awssdk.core;
+    requires software.amazon.awssdk.http;
+    requires software.amazon.awssdk.http.apache5;
+    requires software.amazon.awssdk.identity.spi;
+    requires software.amazon.awssdk.profiles;
+    requires software.amazon.awssdk.regions;
+    requires software.amazon.awssdk.retries;
+    requires software.amazon.awssdk.retries.api;
+    requires software.amazon.awssdk.services.s3;
+    requires software.amazon.awssdk.utils;
+    requires static org.jspecify;
+
+    provides io.gokafka.api.objects.ObjectStoreProvider with
+            io.gokafka.objects.s3.S3StoreProvider;
+}

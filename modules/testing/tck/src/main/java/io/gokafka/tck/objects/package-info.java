@@ -1,0 +1,5 @@
+/** The contract of object stores, and an S3 server for tests. */
+@NullMarked
+package io.gokafka.tck.objects;
+
+import org.jspecify.annotations.NullMarked;
