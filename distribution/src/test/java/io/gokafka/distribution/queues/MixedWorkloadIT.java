@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Queues meet the other features on three real brokers. {@code -Dmixed.seed=N} runs both tests with one seed. */
+/** Queues meet the other features on three real brokers. {@code -Dmixed.seed=N} runs the tests with one seed. */
 final class MixedWorkloadIT {
     /** Draws each feature, and compaction and retention also without each other. A new feature needs a new seed. */
     private static final long COVERING_SEED = 7799;
@@ -60,6 +62,22 @@ final class MixedWorkloadIT {
             victim.start();
             workload.writeDuring(() -> cluster.awaitReady(victim));
             judge(seed, cluster, workload.finish());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void backupsDisturbNoQueueAndARestoreHasEveryJob() throws IOException, InterruptedException {
+        long seed = Long.getLong(SEED, COVERING_SEED);
+        String store = Files.createDirectory(directory.resolve("store")).toUri().toString();
+        String[] settings = Stream.concat(Stream.of(SETTINGS), Stream.of("object-store=" + store, "backup-interval=2s"))
+                .toArray(String[]::new);
+        try (TestCluster cluster = TestCluster.ofThree(directory, settings)) {
+            try (MixedWorkload workload = new MixedWorkload(Brokers.of(cluster), seed)) {
+                workload.start();
+                judge(seed, cluster, workload.finish());
+            }
+            RestoredWorkload.check(cluster, store, directory.resolve("restored"), SETTINGS);
         }
     }
 

@@ -18,17 +18,28 @@ public final class Main {
               --first-starts   simulates first starts and lost disks, without an operator's command
               --mistakes       simulates cloned, old, unmounted, swapped and stalled disks
               --queues         simulates whole brokers with the workers of a share group
+              --backups        simulates whole brokers that make backups, and restore them
               --keep-going     prints one line for each violation, and goes on
               --trace          prints the events of each seed, also when no rule is broken
             """;
     private static final Set<String> OPTIONS = Set.of(
-            "seeds", "first", "threads", "one-partition", "first-starts", "mistakes", "queues", "keep-going", "trace");
+            "seeds",
+            "first",
+            "threads",
+            "one-partition",
+            "first-starts",
+            "mistakes",
+            "queues",
+            "backups",
+            "keep-going",
+            "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
 
     /** What the options choose. */
     enum Kind implements Supplier<Runs> {
         WHOLE_BROKERS,
         QUEUES,
+        BACKUPS,
         FIRST_STARTS,
         MISTAKES,
         ONE_PARTITION;
@@ -38,6 +49,7 @@ public final class Main {
             return switch (this) {
                 case WHOLE_BROKERS -> Runs.ofWholeBrokers();
                 case QUEUES -> Runs.ofQueues();
+                case BACKUPS -> Runs.ofBackups();
                 case FIRST_STARTS -> Runs.ofFirstStarts();
                 case MISTAKES -> Runs.ofMistakes();
                 case ONE_PARTITION -> Runs.ofOnePartition();
@@ -104,6 +116,9 @@ public final class Main {
     private Kind kind() {
         if (options.containsKey("queues")) {
             return Kind.QUEUES;
+        }
+        if (options.containsKey("backups")) {
+            return Kind.BACKUPS;
         }
         if (options.containsKey("mistakes")) {
             return Kind.MISTAKES;

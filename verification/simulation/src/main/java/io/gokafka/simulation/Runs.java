@@ -59,6 +59,11 @@ public interface Runs {
         return loaded("LinkRun");
     }
 
+    /** Whole brokers that make backups, and restore them. */
+    static Runs ofBackups() {
+        return loaded("BackupRun");
+    }
+
     /** Whole brokers on which registrations of schemas race. */
     static Runs ofSchemas() {
         return loaded("SchemaRun");

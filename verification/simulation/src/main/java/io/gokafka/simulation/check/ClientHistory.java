@@ -8,6 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What all clients of a run have sent, were told and have read. */
 public final class ClientHistory {
@@ -70,6 +72,17 @@ public final class ClientHistory {
         return transactions.stream()
                 .filter(each -> each.outcome() == Transaction.Outcome.COMMITTED)
                 .count();
+    }
+
+    /** The values of all records that are known to be stored and committed by now. */
+    public Set<String> acknowledged() {
+        return Stream.concat(
+                        plain.stream().filter(sent -> sent.offset().isPresent()),
+                        transactions.stream()
+                                .filter(each -> each.outcome() == Transaction.Outcome.COMMITTED)
+                                .flatMap(each -> each.records().stream()))
+                .map(Sent::value)
+                .collect(Collectors.toSet());
     }
 
     /** The transactions whose offsets have taken effect. */

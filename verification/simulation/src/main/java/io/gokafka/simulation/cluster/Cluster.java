@@ -40,6 +40,7 @@ final class Cluster {
     private int clientPorts;
     private int heldRequestsPerMille;
     private final SimulatedSource source = new SimulatedSource(chance);
+    private final SimulatedBucket bucket = new SimulatedBucket(chance);
 
     Cluster(Scenario scenario, Path folder, SimulatedProcess operator) {
         this.scenario = scenario;
@@ -143,6 +144,11 @@ final class Cluster {
     /** The other cluster, which links read. */
     SimulatedSource source() {
         return source;
+    }
+
+    /** The object store, which backups go to. */
+    SimulatedBucket bucket() {
+        return bucket;
     }
 
     Network network() {

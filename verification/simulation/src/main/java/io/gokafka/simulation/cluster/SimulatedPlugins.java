@@ -6,6 +6,8 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.objects.ObjectStore;
+import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
@@ -19,6 +21,7 @@ import io.gokafka.raft.RaftSettings;
 import io.gokafka.transport.kafka.server.KafkaApis;
 import io.gokafka.transport.kafka.server.ServerSettings;
 import java.lang.reflect.Method;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +49,24 @@ public final class SimulatedPlugins {
         @Override
         public Storage open(StorageContext context) {
             return BrokerProcess.current().machine().disk().open();
+        }
+    }
+
+    /** The run's {@link SimulatedBucket}. */
+    public static final class OfObjects implements ObjectStoreProvider {
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public List<ConfigKey<?>> settings() {
+            return List.of();
+        }
+
+        @Override
+        public ObjectStore open(URI location, Settings settings) {
+            return BrokerProcess.current().cluster().bucket();
         }
     }
 

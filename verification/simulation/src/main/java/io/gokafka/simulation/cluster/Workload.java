@@ -3,6 +3,7 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.simulation.check.ClientHistory;
 import io.gokafka.simulation.check.ExactlyOnce;
+import io.gokafka.simulation.check.RestoredCluster;
 import io.gokafka.simulation.check.Stored;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.Application;
@@ -18,12 +19,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The topics and the applications of a run. A new feature joins the simulation with an {@link Application} here, and a rule to check. */
 final class Workload {
+    static final List<String> TOPICS = List.of("events", "ledger");
+
     private static final List<TopicPartition> EVENTS = partitions("events", 2);
     private static final List<TopicPartition> LEDGER = partitions("ledger", 3);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(900);
@@ -37,6 +41,7 @@ final class Workload {
 
     private final Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
     private final Fetcher auditor;
+    private Map<TopicPartition, List<Stored>> finalLogs = Map.of();
 
     Workload(Cluster cluster) {
         this.cluster = cluster;
@@ -107,25 +112,46 @@ final class Workload {
 
     /** Reads all partitions and the group's offsets, and compares them with the history. No transaction may stay open. */
     void check() throws InterruptedException {
+        offsets.putAll(readOffsets());
+        checkLogs();
+    }
+
+    /** The values of all records that are known to be stored and committed by now. */
+    Set<String> acknowledged() {
+        return history.acknowledged();
+    }
+
+    /** After {@link #check} and a restore. */
+    void checkRestored(Set<String> acknowledgedBeforeBackup) throws InterruptedException {
+        new RestoredCluster(history, finalLogs, readLogs(), readOffsets()).check(acknowledgedBeforeBackup);
+    }
+
+    private Map<TopicPartition, Long> readOffsets() throws InterruptedException {
         long deadline = System.nanoTime() + TO_READ_ALL.toNanos();
+        Map<TopicPartition, Long> committed = new LinkedHashMap<>();
         for (TopicPartition input : EVENTS) {
-            offsets.put(
+            committed.put(
                     input,
                     auditor.committedOffset(Processor.GROUP, input, deadline)
                             .orElseThrow(() ->
                                     new Violation("the offset of " + input + " waits for a transaction for ever")));
         }
-        checkLogs();
+        return committed;
     }
 
     private void checkLogs() throws InterruptedException {
+        finalLogs = readLogs();
+        ExactlyOnce.check(history, finalLogs, offsets);
+    }
+
+    private Map<TopicPartition, List<Stored>> readLogs() throws InterruptedException {
         long deadline = System.nanoTime() + TO_READ_ALL.toNanos();
         Map<TopicPartition, List<Stored>> logs = new LinkedHashMap<>();
         for (TopicPartition partition :
                 Stream.concat(EVENTS.stream(), LEDGER.stream()).toList()) {
             logs.put(partition, readAll(auditor, partition, deadline));
         }
-        ExactlyOnce.check(history, logs, offsets);
+        return logs;
     }
 
     /** The committed records of a partition, once no transaction is open in the partition. */

@@ -1,0 +1,89 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.RestoreBackup;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.Image;
+import io.gokafka.tck.objects.SeaweedFs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A secured cluster is backed up in S3, and restored into another secured cluster. */
+@Tag("long")
+final class SecuredBackupIT {
+    private static final String STORE = "s3://" + SeaweedFs.BUCKET + "/prod";
+
+    private static SecureCluster start(SeaweedFs server, String name, String value) throws Exception {
+        Map<String, String> settings = new HashMap<>(server.settings());
+        settings.put(name, value);
+        Map<String, String> variables = new HashMap<>();
+        settings.forEach((key, text) ->
+                variables.put("GOKAFKA_" + key.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"), text));
+        return new SecureCluster((BrokerNode node) -> node.useEnvironment(variables));
+    }
+
+    @Test
+    void usersAndAclsComeBackAndOnlyAnAdministratorReadsOnlyAllowedStores(@TempDir Path folder) throws Exception {
+        try (SeaweedFs server = new SeaweedFs(folder)) {
+            String user;
+            try (SecureCluster old = start(server, "object-store", STORE)) {
+                user = old.user("own");
+                for (String topic : List.of("own", "hidden")) {
+                    old.brokers.run("topics", "create", topic);
+                    old.brokers.run("produce", topic, "one");
+                }
+                old.brokers.run(
+                        "schemas",
+                        "register",
+                        "own-value",
+                        Files.writeString(folder.resolve("own.avsc"), "\"string\"")
+                                .toString());
+                old.brokers.run("backups", "create");
+                assertFalse((old.logs()
+                                + old.brokers.run(
+                                        "brokers",
+                                        "settings",
+                                        old.brokers.node(0).id()))
+                        .contains(SeaweedFs.SECRET));
+            }
+            try (SecureCluster fresh = start(server, "restore-stores", STORE)) {
+                Image.Result other =
+                        fresh.brokers.attempt("backups", "restore", "latest", "--from", STORE + "/../other");
+                assertTrue(other.err().contains("restore-stores"), other.toString());
+                try (var client = fresh.brokers.connectAs(fresh.user("own"), SecureCluster.PASSWORD)) {
+                    RestoreBackup request = new RestoreBackup(
+                            UUID.randomUUID(), "latest", STORE, List.of("hidden"), "own", 0, false, false);
+                    assertEquals(
+                            ErrorCode.CLUSTER_DENIED,
+                            assertThrows(
+                                            RequestException.class,
+                                            () -> client.backups().restore(request))
+                                    .code());
+                }
+
+                fresh.brokers.run("backups", "restore", "latest", "--from", STORE);
+
+                assertTrue(fresh.brokers.run("schemas", "list").contains("own-value"));
+                assertEquals(1, Bank.readCommitted(fresh.as(user), "own").size());
+                try (var admin = fresh.as(user).admin()) {
+                    assertEquals(Set.of("own"), Kafka.get(admin.listTopics().names()));
+                }
+            }
+        }
+    }
+}
