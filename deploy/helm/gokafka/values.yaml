@@ -49,6 +49,19 @@ tls:
 schemaRegistry:
   enabled: true
 
+# Backups in S3. For a folder, mount a shared volume by extraVolumes. See docs/operations/backups.md.
+backups:
+  # Such as s3://bucket/prod. Empty for no backups.
+  store: ""
+  interval: 1h
+  retention: 14d
+  s3:
+    # The server, unless it is Amazon's.
+    endpoint: ""
+    region: us-east-1
+    # A Secret whose key "credentials" has the lines aws_access_key_id=... and aws_secret_access_key=...
+    credentialsSecretName: ""
+
 # A Service for each broker, for clients outside of Kubernetes.
 external:
   enabled: false

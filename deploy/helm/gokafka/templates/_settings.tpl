@@ -19,6 +19,22 @@ http-advertised-addr: {{ $host }}:8080
 {{- if (.Values.schemaRegistry).enabled }}
 registry-addr: 0.0.0.0:8081
 {{- end }}
+{{- with .Values.backups }}
+{{- if .store }}
+object-store: {{ .store | quote }}
+backup-interval: {{ .interval | quote }}
+backup-retention: {{ .retention | quote }}
+{{- end }}
+{{- if or (hasPrefix "s3:" .store) .s3.credentialsSecretName .s3.endpoint }}
+object-store.s3.region: {{ .s3.region | quote }}
+{{- end }}
+{{- with .s3.endpoint }}
+object-store.s3.endpoint: {{ . | quote }}
+{{- end }}
+{{- if .s3.credentialsSecretName }}
+object-store.s3.credentials-file: /s3/credentials
+{{- end }}
+{{- end }}
 {{- if eq .Values.racks.source "pod" }}
 broker-rack: $(RACK)
 {{- end }}

@@ -106,6 +106,9 @@ spec:
             - {name: tls, mountPath: /tls, readOnly: true}
             - {name: users, mountPath: /users, readOnly: true}
             {{- end }}
+            {{- if ((.Values.backups).s3).credentialsSecretName }}
+            - {name: s3, mountPath: /s3, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -121,6 +124,10 @@ spec:
           secret: {secretName: {{ .Values.tls.secretName | quote }}}
         - name: users
           secret: {secretName: {{ .Values.tls.usersSecretName | quote }}}
+        {{- end }}
+        {{- with ((.Values.backups).s3).credentialsSecretName }}
+        - name: s3
+          secret: {secretName: {{ . | quote }}}
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
