@@ -20,6 +20,13 @@ import java.util.function.Consumer;
  * OperationTimeoutException}. The brokers make backups and restores in the background, and {@link #describe} tells how far they are. A
  * {@code store} is a URL, or empty for the brokers' {@code object-store}.
  *
+ * {@snippet :
+ * boolean isLatestWhole(GokafkaClient client) {
+ *     VerifyBackup.Result result = client.backups().verify("latest", "", step -> System.out.println(step.next() + " of " + step.objects()));
+ *     return result.problems().isEmpty();
+ * }
+ * }
+ *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class Backups {
