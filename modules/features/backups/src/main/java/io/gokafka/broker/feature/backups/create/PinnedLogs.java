@@ -140,9 +140,9 @@ public final class PinnedLogs {
         Archive archive = archives.own();
         LogObject object =
                 archives.transfer(LogContent.MAX_BATCH_BYTES + 2L * pin.maxBatchBytes(request.from()), () -> {
-                    LogContent content = new LogContent(key, request.from());
-                    LogPin.Position end = pin.read(request.from(), LogContent.MAX_BATCH_BYTES, content::add);
-                    ByteBuffer bytes = content.toBuffer();
+                    LogContent batches = new LogContent(key, request.from());
+                    LogPin.Position end = pin.read(request.from(), LogContent.MAX_BATCH_BYTES, batches::add);
+                    ByteBuffer bytes = batches.content();
                     UUID random = UUID.randomUUID();
                     LogObject made = new LogObject(
                             key,

@@ -1,6 +1,8 @@
 package io.gokafka.broker.feature.backups.store;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.broker.extension.ObjectStores;
 import java.net.URI;
@@ -26,6 +28,7 @@ public final class Archives implements AutoCloseable {
     private final String ownUrl;
     private final Limits limits;
     private final Semaphore transfers;
+    private final MemoryBudget memory;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** By URL; the store that was used last comes last. */
@@ -37,6 +40,7 @@ public final class Archives implements AutoCloseable {
         this.ownUrl = ownUrl;
         this.limits = limits;
         this.transfers = new Semaphore(limits.transferBytes(), true);
+        this.memory = MemoryAccount.HEAP.pooled("backups", limits.transferBytes());
     }
 
     /** A store's URL in the form in which URLs are compared. Throws {@link IllegalArgumentException}, which does not quote the text. */
@@ -112,7 +116,8 @@ public final class Archives implements AutoCloseable {
     public <T> T transfer(long bytes, Transfer<T> transfer) throws InterruptedException {
         int taken = Math.clamp(bytes, 0, limits.transferBytes());
         transfers.acquire(taken);
-        try {
+        // A transfer has no deadline for its turn. The other readers get less while the transfer runs.
+        try (var _ = memory.reserveAnyway(bytes)) {
             return transfer.run();
         } finally {
             transfers.release(taken);

@@ -47,7 +47,7 @@ public final class LogContent {
     }
 
     /** The object. */
-    public ByteBuffer toBuffer() {
+    public ByteBuffer content() {
         return bytes.slice(0, bytes.position());
     }
 

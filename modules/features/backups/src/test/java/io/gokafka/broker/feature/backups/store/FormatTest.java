@@ -53,7 +53,7 @@ final class FormatTest {
         assertEquals(
                 ByteBuffer.wrap(HexFormat.of()
                         .parseHex("474b4c4f0000000100000000000000010000000000000002000000000000000000000003")),
-                new LogContent(LOG, 3).toBuffer());
+                new LogContent(LOG, 3).content());
     }
 
     @Test
