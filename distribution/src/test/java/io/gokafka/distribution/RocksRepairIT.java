@@ -194,10 +194,10 @@ class RocksRepairIT {
         }
     }
 
-    /** The last of the large records, which the start replays or the scrub finds. */
+    /** The last of the large records, which the start replays or the scrub finds. The traffic's last record may be unsynced. */
     private static void flipASyncedRecord(Path storage) throws IOException {
         for (Path file : sharedFiles(storage)) {
-            int position = Files.readString(file, StandardCharsets.ISO_8859_1).lastIndexOf(".".repeat(100));
+            int position = Files.readString(file, StandardCharsets.ISO_8859_1).lastIndexOf(".".repeat(1_000));
             if (position >= 0) {
                 ReplicaFiles.flipABit(file, position);
                 return;
