@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secured cluster is backed up in S3, and restored into another secured cluster. */
-@Tag("long")
+@Tag("ci")
 final class SecuredBackupIT {
     private static final String STORE = "s3://" + SeaweedFs.BUCKET + "/prod";
 
