@@ -60,8 +60,8 @@ public final class Backups {
      * Reads every object of a backup, and checks the object.
      *
      * @param backup an id, or {@code latest}
-     * @param progress is told of each step
-     * @return the last step, with the problems of all steps
+     * @param progress is called with the result of each request to the broker
+     * @return the last result, with the problems of all results
      */
     public VerifyBackup.Result verify(String backup, String store, Consumer<VerifyBackup.Result> progress) {
         List<String> problems = new ArrayList<>();

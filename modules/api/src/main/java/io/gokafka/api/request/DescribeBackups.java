@@ -36,7 +36,7 @@ public record DescribeBackups() implements Request<DescribeBackups.Result> {
      *
      * @param id that of the {@link RestoreBackup}
      * @param backup the backup's id
-     * @param stage rUNNING, DONE or CANCELLED
+     * @param stage whether the restore is running, done or cancelled
      * @param progress how far a running restore is
      * @param notes what a finished restore has left out
      */

@@ -7,7 +7,7 @@ import java.util.UUID;
  * Makes one step of a backup in the logs that a broker leads. Only brokers may ask.
  *
  * @param attempt names the pins
- * @param step pIN, NOTE, CONFIRM or RELEASE
+ * @param step what the broker does in the logs
  * @param logs the logs to pin; empty for the other steps
  */
 public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Request<PinLogs.Result> {

@@ -44,7 +44,7 @@ record BrokerRequests(BackupParts parts, BackupWorkers workers) {
                 StateParts.toBytes(parts.states().named(request.kind()).exportPartition(request.partition())));
     }
 
-    private static <R> R withStore(Archives.Transfer<R> work) throws InterruptedException {
+    private static <R> R withStore(Archives.Work<R> work) throws InterruptedException {
         try {
             return work.run();
         } catch (ObjectStoreException e) {

@@ -19,6 +19,7 @@ import io.gokafka.broker.feature.backups.create.BackupParts;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.restore.RestoreChecks;
 import io.gokafka.broker.feature.backups.restore.RestoreDecisions;
+import io.gokafka.broker.feature.backups.store.Archives.Work;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
 import io.gokafka.broker.metadata.BackupsImage;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -41,10 +42,6 @@ record ClientRequests(BackupParts parts, BackupSettings settings, BackupWorkers 
     private static final Duration LEADER_PAUSE = Duration.ofMillis(100);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_TOPICS = 3_000;
-
-    private interface Work<R> {
-        R run() throws InterruptedException;
-    }
 
     void addTo(RequestRouter router) {
         router.addBlocking(

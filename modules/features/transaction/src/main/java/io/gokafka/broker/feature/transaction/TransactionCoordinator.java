@@ -128,9 +128,8 @@ public final class TransactionCoordinator implements Coordinator {
     }
 
     /** See {@link HoldCommits}. The hold ends by itself after a few seconds. */
-    @SuppressWarnings(
-            "FutureReturnValueIgnored") // the wait for markers must begin on the state's thread; the last step unwraps
-    // that wait
+    // The nested future lets the wait for markers begin on the state's thread.
+    @SuppressWarnings("FutureReturnValueIgnored")
     CompletableFuture<HoldCommits.Result> hold(HoldCommits request) {
         return ERRORS.translate(() -> request.releases()
                 ? operations.readConfirmed(this::commits).whenComplete((_, _) -> hold.end(request.id()))

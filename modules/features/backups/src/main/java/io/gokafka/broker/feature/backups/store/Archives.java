@@ -18,9 +18,9 @@ public final class Archives implements AutoCloseable {
     private static final int MAX_OTHERS = 8;
     private static final int MAX_URL = 1_000;
 
-    /** A transfer of one object. */
-    public interface Transfer<T> {
-        /** Runs while the object may be in memory. */
+    /** Blocking work with a store. */
+    public interface Work<T> {
+        /** Throws {@link ObjectStoreException} when the store fails. */
         T run() throws InterruptedException;
     }
 
@@ -62,11 +62,6 @@ public final class Archives implements AutoCloseable {
         }
         throw new IllegalArgumentException(
                 "an object store is written as s3://BUCKET/PREFIX or file:///FOLDER, without blanks, credentials and queries");
-    }
-
-    /** The setting {@code object-store}; empty for none. */
-    public String ownUrl() {
-        return ownUrl;
     }
 
     /** The limits of this broker. */
@@ -113,7 +108,7 @@ public final class Archives implements AutoCloseable {
     }
 
     /** Waits for memory, and makes a transfer. A transfer that needs all memory or more runs alone. */
-    public <T> T transfer(long bytes, Transfer<T> transfer) throws InterruptedException {
+    public <T> T transfer(long bytes, Work<T> transfer) throws InterruptedException {
         int taken = Math.clamp(bytes, 0, limits.transferBytes());
         transfers.acquire(taken);
         // A transfer has no deadline for its turn. The other readers get less while the transfer runs.

@@ -58,7 +58,7 @@ public final class LogContent {
         return (int) crc.getValue();
     }
 
-    /** The batches of an object; empty when the bytes are not those that were uploaded. */
+    /** The batches of an object; empty when the size, the checksum or the header differs from the upload. */
     static Optional<RecordBatches> batches(LogObject object, ByteBuffer content) {
         boolean isWhole = content.remaining() == object.size()
                 && checksum(content) == object.checksum()
