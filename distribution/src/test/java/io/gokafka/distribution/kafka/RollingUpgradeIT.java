@@ -134,10 +134,20 @@ class RollingUpgradeIT {
         }
     }
 
-    /** A broker copies a log that it cannot read from the other brokers, and clients would notice nothing. */
+    /**
+     * A broker copies a log that it cannot read from the other brokers, and clients would notice nothing. A stopped or killed leader may have a few
+     * records that no follower got. Setting those records aside is no repair.
+     */
     private static void assertNoRepair(BrokerNode node) {
         Pattern trouble = Pattern.compile(" ERROR | SEVERE |damaged|set aside");
+        Pattern uncommittedEnd = Pattern.compile("lacks records of this replica; the last \\d{1,4} bytes are set aside");
         assertEquals(
-                List.of(), node.logText().lines().filter(trouble.asPredicate()).toList(), node.id());
+                List.of(),
+                node.logText()
+                        .lines()
+                        .filter(trouble.asPredicate())
+                        .filter(uncommittedEnd.asPredicate().negate())
+                        .toList(),
+                node.id());
     }
 }
