@@ -28,6 +28,7 @@
     <module>balance</module>
     <module>links</module>
     <module>backups</module>
+    <module>tiering</module>
     <module>management</module>
   </modules>
 

@@ -77,6 +77,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Backups fail. 'gokafka backups status' says why."
+      - alert: GokafkaTieringFailing
+        expr: max by (job) (gokafka_tiering_failing) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "Tiered storage fails, so the disks fill or old records cannot be read. 'gokafka tiering status' says why."
+      - alert: GokafkaTieringBehind
+        expr: max by (job, topic) (gokafka_tiering_lag_seconds) > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The uploads of topic {{ $labels.topic }} do not keep up, so the disks fill. Check the object store and the network."
+      - alert: GokafkaTieringKeepsObjects
+        expr: max by (job) (gokafka_tiering_held_partitions) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "After a recovery, tiered objects are kept. Run 'gokafka tiering resume-deletion' when the lost records may go."
       - alert: GokafkaBrokerLeftDrained
         expr: max by (job) (gokafka_cluster_brokers_drained) > 0
         for: 4h

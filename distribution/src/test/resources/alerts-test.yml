@@ -143,3 +143,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="GokafkaBackupTooOld",job="k"}', value: 1}
           - {labels: '{alertname="GokafkaBackupFailing",job="k"}', value: 1}
+  - name: tiered storage that fails in one cluster, and works in another
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_tiering_failing{job="k",instance="a"}', values: 1x30}
+      - {series: 'gokafka_tiering_lag_seconds{job="k",instance="a",topic="t"}', values: 0+60x30}
+      - {series: 'gokafka_tiering_held_partitions{job="k",instance="a"}', values: 2x30}
+      - {series: 'gokafka_tiering_failing{job="well",instance="b"}', values: 0x30}
+      - {series: 'gokafka_tiering_lag_seconds{job="well",instance="b",topic="t"}', values: 20x30}
+      - {series: 'gokafka_tiering_held_partitions{job="well",instance="b"}', values: 0x30}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GokafkaTieringFailing",job="k"}', value: 1}
+          - {labels: '{alertname="GokafkaTieringBehind",job="k"}', value: 1}
+          - {labels: '{alertname="GokafkaTieringKeepsObjects",job="k"}', value: 1}

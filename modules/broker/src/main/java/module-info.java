@@ -10,6 +10,7 @@ module io.gokafka.broker {
     requires io.gokafka.feature.management;
     requires io.gokafka.feature.schema;
     requires io.gokafka.feature.share;
+    requires io.gokafka.feature.tiering;
     requires io.gokafka.feature.transaction;
     requires io.gokafka.feature.validation;
     requires static org.jspecify;

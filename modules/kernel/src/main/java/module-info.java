@@ -34,9 +34,11 @@ module io.gokafka.kernel {
             io.gokafka.feature.links,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.datadir to
             io.gokafka.broker,
+            io.gokafka.feature.backups,
             io.gokafka.feature.links,
             io.gokafka.feature.schema,
             io.gokafka.feature.transaction;
@@ -59,6 +61,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.identity to
             io.gokafka.broker;
@@ -73,6 +76,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.partition to
             io.gokafka.broker,
@@ -84,6 +88,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction,
             io.gokafka.feature.validation;
     exports io.gokafka.broker.peer to
@@ -95,6 +100,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.request to
             io.gokafka.broker,
@@ -106,6 +112,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.search to
             io.gokafka.cli,
@@ -127,6 +134,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.security.audit to
             io.gokafka.feature.group;
@@ -148,6 +156,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.text to
             io.gokafka.broker,
@@ -159,8 +168,13 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.transaction,
             io.gokafka.feature.validation;
+    exports io.gokafka.broker.tier to
+            io.gokafka.broker,
+            io.gokafka.feature.backups,
+            io.gokafka.feature.tiering;
     exports io.gokafka.broker.topic to
             io.gokafka.broker,
             io.gokafka.coordinator,
@@ -169,5 +183,6 @@ module io.gokafka.kernel {
             io.gokafka.feature.management,
             io.gokafka.feature.schema,
             io.gokafka.feature.share,
+            io.gokafka.feature.tiering,
             io.gokafka.feature.validation;
 }

@@ -110,7 +110,9 @@ class MetricsIT {
                 .results()
                 .map(rule -> rule.group(1))
                 .filter(query -> !query.contains("certificate") && !query.contains("gokafka_link_"))
-                .filter(query -> !query.contains("gokafka_queue_") && !query.contains("gokafka_backup_"))
+                .filter(query -> !query.contains("gokafka_queue_")
+                        && !query.contains("gokafka_backup_")
+                        && !query.contains("gokafka_tiering_"))
                 .forEach(all::add);
         assertTrue(all.size() > 30);
         return all;

@@ -140,7 +140,8 @@ class RollingUpgradeIT {
      */
     private static void assertNoRepair(BrokerNode node) {
         Pattern trouble = Pattern.compile(" ERROR | SEVERE |damaged|set aside");
-        Pattern uncommittedEnd = Pattern.compile("lacks records of this replica; the last \\d{1,4} bytes are set aside");
+        Pattern uncommittedEnd =
+                Pattern.compile("lacks records of this replica; the last \\d{1,4} bytes are set aside");
         assertEquals(
                 List.of(),
                 node.logText()

@@ -239,8 +239,10 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
     private ListOffsets.Result offset(ListOffsets request) {
         List<RecordBatch> log = log(request.topic(), request.partition());
         return switch (request.query()) {
-            case ListOffsets.Query.Earliest() -> new ListOffsets.Result(0, -1);
+            case ListOffsets.Query.Earliest _, ListOffsets.Query.EarliestLocal _ -> new ListOffsets.Result(0, -1);
             case ListOffsets.Query.Latest() -> new ListOffsets.Result(end(log), -1);
+            case ListOffsets.Query.LatestTiered _, ListOffsets.Query.EarliestPendingUpload _ ->
+                new ListOffsets.Result(-1, -1);
             case ListOffsets.Query.MaxTimestamp() -> new ListOffsets.Result(end(log), -1);
             case ListOffsets.Query.AtTime(long time) ->
                 log.stream()

@@ -161,6 +161,11 @@ public final class GokafkaClient implements AutoCloseable {
         return new Backups(caller);
     }
 
+    /** Tiered storage. */
+    public Tiering tiering() {
+        return new Tiering(caller);
+    }
+
     /** The schema registry. */
     public Schemas schemas() {
         return new Schemas(caller);

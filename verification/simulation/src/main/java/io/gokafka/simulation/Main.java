@@ -19,6 +19,7 @@ public final class Main {
               --mistakes       simulates cloned, old, unmounted, swapped and stalled disks
               --queues         simulates whole brokers with the workers of a share group
               --backups        simulates whole brokers that make backups, and restore them
+              --tiering        simulates whole brokers with tiered topics and a faulty object store
               --keep-going     prints one line for each violation, and goes on
               --trace          prints the events of each seed, also when no rule is broken
             """;
@@ -31,6 +32,7 @@ public final class Main {
             "mistakes",
             "queues",
             "backups",
+            "tiering",
             "keep-going",
             "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
@@ -40,6 +42,7 @@ public final class Main {
         WHOLE_BROKERS,
         QUEUES,
         BACKUPS,
+        TIERING,
         FIRST_STARTS,
         MISTAKES,
         ONE_PARTITION;
@@ -50,6 +53,7 @@ public final class Main {
                 case WHOLE_BROKERS -> Runs.ofWholeBrokers();
                 case QUEUES -> Runs.ofQueues();
                 case BACKUPS -> Runs.ofBackups();
+                case TIERING -> Runs.ofTiering();
                 case FIRST_STARTS -> Runs.ofFirstStarts();
                 case MISTAKES -> Runs.ofMistakes();
                 case ONE_PARTITION -> Runs.ofOnePartition();
@@ -119,6 +123,9 @@ public final class Main {
         }
         if (options.containsKey("backups")) {
             return Kind.BACKUPS;
+        }
+        if (options.containsKey("tiering")) {
+            return Kind.TIERING;
         }
         if (options.containsKey("mistakes")) {
             return Kind.MISTAKES;

@@ -64,6 +64,11 @@ public interface Runs {
         return loaded("BackupRun");
     }
 
+    /** Whole brokers with tiered topics and a faulty object store. */
+    static Runs ofTiering() {
+        return loaded("TieringRun");
+    }
+
     /** Whole brokers on which registrations of schemas race. */
     static Runs ofSchemas() {
         return loaded("SchemaRun");

@@ -32,7 +32,9 @@ public record ControlBatch(Type type, byte[] value) {
         /** The log is a copy of another cluster's partition. The value has the source's leader epoch, and how far the copy is. */
         SOURCE_EPOCH(102, false),
         /** The log is no copy any more: the copied producers are forgotten, and clients may write. */
-        PROMOTED(103, false);
+        PROMOTED(103, false),
+        /** The list of the partition's objects in tiered storage changes. */
+        TIERED(104, false);
 
         private final short code;
         private final boolean takesOffset;

@@ -43,6 +43,15 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
 
         /** That of the record with the highest timestamp, the first of several (KIP-734); the latest when there is no record. */
         record MaxTimestamp() implements Query {}
+
+        /** The first offset that is read from the broker's disk. Without tiered storage, that is the earliest offset. */
+        record EarliestLocal() implements Query {}
+
+        /** The last offset in tiered storage; -1 when tiered storage has no record. */
+        record LatestTiered() implements Query {}
+
+        /** The first offset that is not uploaded yet; -1 when the topic is not tiered. */
+        record EarliestPendingUpload() implements Query {}
     }
 
     /**

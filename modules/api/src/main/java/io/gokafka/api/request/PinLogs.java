@@ -52,9 +52,17 @@ public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Reques
      * @param tombstonesBelow compaction may have removed tombstones and markers below this offset
      * @param bytes the size of the log
      * @param continues whether the stored records are still the beginning of this log
+     * @param tieredEnd tiered storage has the records below this offset; 0 for none
      */
     public record Noted(
-            UUID topicId, int partition, long start, long end, long tombstonesBelow, long bytes, boolean continues) {}
+            UUID topicId,
+            int partition,
+            long start,
+            long end,
+            long tombstonesBelow,
+            long bytes,
+            boolean continues,
+            long tieredEnd) {}
 
     /**
      * The step is made in all logs.

@@ -17,7 +17,7 @@ public interface FetchWatch extends AutoCloseable {
      * Waits as long as a fetch of all watched partitions would wait.
      *
      * @param changes the limits of the fetch, with the partitions that are new or that the reader reads from another offset or term
-     * @return the partitions to fetch. Each other partition is read to its end, and is unchanged since the partition was last returned
+     * @return the partitions to fetch. Each other partition waits for tiered storage, or is read to its end and unchanged since it was last returned
      */
     Set<TopicPartition> await(Fetch changes) throws InterruptedException;
 

@@ -9,6 +9,7 @@ import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
 import io.gokafka.broker.feature.schema.SchemaFeature;
 import io.gokafka.broker.feature.share.ShareFeature;
+import io.gokafka.broker.feature.tiering.TieringFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
 import io.gokafka.broker.feature.validation.ValidationFeature;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class BuiltInFeatures {
                 new BalanceFeature(),
                 new LinksFeature(),
                 new BackupsFeature(),
+                new TieringFeature(),
                 new ManagementFeature());
     }
 }

@@ -71,6 +71,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.tier.TieredReads;
 import io.gokafka.broker.topic.TopicConfig;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -262,7 +263,8 @@ final class BrokerCore implements AutoCloseable {
                 installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
                 TableBudget.ofHeap(Runtime.getRuntime().maxMemory()),
                 new UnsavedBytes(),
-                installed.find(SchemaCheck.class).orElse(SchemaCheck.NONE));
+                installed.find(SchemaCheck.class).orElse(SchemaCheck.NONE),
+                installed.find(TieredReads.class).orElse(TieredReads.NONE));
         PartitionFactory factory = new PartitionFactory(
                 storage,
                 topic -> defaults.with(metadata.image().configsOf(topic, config.id()))

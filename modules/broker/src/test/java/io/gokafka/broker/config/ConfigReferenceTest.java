@@ -14,6 +14,7 @@ import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.schema.SchemaKeys;
 import io.gokafka.broker.feature.share.ShareFeature;
+import io.gokafka.broker.feature.tiering.TieringFeature;
 import io.gokafka.broker.feature.transaction.TransactionSettings;
 import io.gokafka.broker.plugin.Plugins;
 import java.io.IOException;
@@ -157,6 +158,7 @@ class ConfigReferenceTest {
         sections.add(new Section("Schema registry", SchemaKeys.ALL));
         sections.add(new Section("Links", LinksFeature.KEYS));
         sections.add(new Section("Backups", BackupsFeature.KEYS));
+        sections.add(new Section("Tiered storage", TieringFeature.KEYS));
         sections.add(new Section("Object store `s3`", plugins.objectStore("s3").settings()));
         sections.add(new Section(
                 "Transport `grpc`: the native API", plugins.transport("grpc").settings()));

@@ -80,6 +80,8 @@ import io.gokafka.cli.command.storage.StorageRecoverCommand;
 import io.gokafka.cli.command.storage.StorageRejoinCommand;
 import io.gokafka.cli.command.storage.StorageSetAsideCommand;
 import io.gokafka.cli.command.storage.StorageVerifyCommand;
+import io.gokafka.cli.command.tiering.TieringResumeDeletionCommand;
+import io.gokafka.cli.command.tiering.TieringStatusCommand;
 import io.gokafka.cli.command.topics.TopicsAlterCommand;
 import io.gokafka.cli.command.topics.TopicsCreateCommand;
 import io.gokafka.cli.command.topics.TopicsDeleteCommand;
@@ -167,6 +169,8 @@ public final class Commands {
             new CommandSpec("backups restore", "BACKUP", "restore a cluster or some topics, with the same offsets"),
             new CommandSpec("backups cancel-restore", "", "end a running restore, and delete its topics"),
             new CommandSpec("backups resume-retention", "", "let retention delete the old records of restored topics"),
+            new CommandSpec("tiering status", "", "show what tiered topics have on the disks and in the object store"),
+            new CommandSpec("tiering resume-deletion", "", "after a recovery, let tiered objects be deleted again"),
             new CommandSpec("links check", "", "show what a link would copy from another cluster, and what not"),
             new CommandSpec("links create", "NAME", "copy another cluster's topics here, with the same offsets"),
             new CommandSpec("links list", "", "list the links"),
@@ -265,6 +269,8 @@ public final class Commands {
             case "brokers drain" -> new BrokersDrainCommand();
             case "brokers raise-level" -> new BrokersRaiseLevelCommand();
             case "brokers remove" -> new BrokersRemoveCommand();
+            case "tiering status" -> new TieringStatusCommand();
+            case "tiering resume-deletion" -> new TieringResumeDeletionCommand();
             case "backups create" -> new BackupsCreateCommand();
             case "backups list" -> new BackupsListCommand();
             case "backups status" -> new BackupsStatusCommand();

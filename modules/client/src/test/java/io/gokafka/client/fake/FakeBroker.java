@@ -277,8 +277,11 @@ final class FakeBroker implements Requests {
     private ListOffsets.Result list(ListOffsets request) {
         FakePartition partition = led(new TopicPartition(request.topic(), request.partition()));
         return switch (request.query()) {
-            case ListOffsets.Query.Earliest() -> new ListOffsets.Result(partition.start(), -1);
+            case ListOffsets.Query.Earliest _, ListOffsets.Query.EarliestLocal _ ->
+                new ListOffsets.Result(partition.start(), -1);
             case ListOffsets.Query.Latest() -> new ListOffsets.Result(partition.end(), -1);
+            case ListOffsets.Query.LatestTiered _, ListOffsets.Query.EarliestPendingUpload _ ->
+                new ListOffsets.Result(-1, -1);
             case ListOffsets.Query.MaxTimestamp() -> new ListOffsets.Result(partition.end(), -1);
             case ListOffsets.Query.AtTime(long time) ->
                 partition.records().stream()

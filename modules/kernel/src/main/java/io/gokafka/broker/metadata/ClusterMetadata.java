@@ -72,6 +72,7 @@ public final class ClusterMetadata implements AutoCloseable {
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private volatile boolean hasObjectStore;
     private volatile Life life;
     private volatile Consumer<Throwable> onFault = fault -> {};
     private volatile IndexedImage latest = IndexedImage.EMPTY;
@@ -272,8 +273,18 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link TopicDecisions#create}. */
     public CompletableFuture<TopicCreated> createTopic(CreateTopic request) {
-        return decide(state -> Pins.add(
-                state, request, TopicDecisions.create(state, request, consensus.reachable(), defaults, false)));
+        return decide(state -> Pins.add(state, request, create(state, request)));
+    }
+
+    private Decision<TopicCreated> create(ClusterState state, CreateTopic request) {
+        Decision<TopicCreated> created = TopicDecisions.create(state, request, consensus.reachable(), defaults, false);
+        TieringRules.checkChange(Map.of(), request.configs(), hasObjectStore);
+        return created;
+    }
+
+    /** Lets topics switch tiered storage on while this broker leads the metadata. For a broker that has an object store. */
+    public void allowTiering() {
+        hasObjectStore = true;
     }
 
     /**
@@ -297,11 +308,7 @@ public final class ClusterMetadata implements AutoCloseable {
      * @param sourceTopic the topic's id at the source, if it has one
      */
     public CompletableFuture<TopicCreated> createCopy(CreateTopic request, UUID link, Optional<UUID> sourceTopic) {
-        return decide(state -> CopyDecisions.create(
-                state,
-                link,
-                sourceTopic,
-                TopicDecisions.create(state, request, consensus.reachable(), defaults, false)));
+        return decide(state -> CopyDecisions.create(state, link, sourceTopic, create(state, request)));
     }
 
     /** See {@link TopicDecisions#delete}. */
@@ -324,7 +331,7 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link ConfigDecisions#alter}. */
     public CompletableFuture<AlterTopicConfig.Result> alterConfig(AlterTopicConfig request) {
-        return decide(state -> ConfigDecisions.alter(state, request, retention, clock.millis()));
+        return decide(state -> ConfigDecisions.alter(state, request, retention, clock.millis(), hasObjectStore));
     }
 
     /** See {@link GroupConfigDecisions#alter}. */

@@ -34,7 +34,7 @@ final class ConfigDecisions {
 
     /** Changes settings of a topic; {@code usual} and {@code now} are those of {@link DelayRules#configure}. */
     static Decision<AlterTopicConfig.Result> alter(
-            ClusterState state, AlterTopicConfig request, TopicConfig.Retention usual, long now) {
+            ClusterState state, AlterTopicConfig request, TopicConfig.Retention usual, long now, boolean hasStore) {
         ClusterImage.Topic topic = TopicDecisions.changeable(state.view(), request.topic());
         checkNamedOnce(request.changes());
         Map<String, String> configs = new TreeMap<>(request.replace() ? Map.of() : topic.configs());
@@ -53,6 +53,7 @@ final class ConfigDecisions {
             }
         }
         check(configs, state.view());
+        TieringRules.checkChange(topic.configs(), configs, hasStore);
         Stream.concat(configs.keySet().stream(), topic.configs().keySet().stream())
                 .filter(name -> TopicSetting.isFollowedByLinks(name)
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
@@ -77,6 +78,7 @@ final class ConfigDecisions {
     static void check(Map<String, String> configs, FeatureLevel level) {
         TopicConfig.check(configs, level.includes(FeatureLevel.TOPIC_HINTS));
         DelayRules.check(configs, level);
+        TieringRules.check(configs, level);
         if (configs.getOrDefault("cleanup.policy", "delete").isBlank()) {
             level.require(FeatureLevel.BROKER_CONFIGS, "topics with an empty cleanup.policy");
         }

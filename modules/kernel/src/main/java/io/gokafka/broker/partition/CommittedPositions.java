@@ -4,11 +4,12 @@ import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.broker.compaction.CompactionHistory;
+import io.gokafka.broker.tier.TierList;
 import java.util.Optional;
 
 /**
- * The positions in a log that a control batch moves only once the batch is committed: the log start offset, the compaction mark and the last stable
- * offset. An uncommitted batch may be truncated, and these positions must never move back.
+ * The positions in a log that a control batch moves only once the batch is committed: the log start offset, the compaction mark, the tiered objects
+ * and the last stable offset. An uncommitted batch may be truncated, and these positions must never move back.
  *
  * <p>Threading: the methods that only return a position are for any thread, the others for one thread at a time.
  */
@@ -16,6 +17,8 @@ final class CommittedPositions {
     private final CommittedMark<Long> logStart = new CommittedMark<>(0L, Math::max);
     private final CommittedMark<CompactionMark> compaction =
             new CommittedMark<>(CompactionHistory.NONE.mark(), CompactionMark::after);
+    private final CommittedMark<TierList> tier = new CommittedMark<>(TierList.NONE, TierList::later);
+    private final CommittedMark<Long> localStartIndex = new CommittedMark<>(0L, Math::max);
     private final StableOffset stable = new StableOffset();
     private final CopyPositions copy = new CopyPositions();
 
@@ -27,6 +30,27 @@ final class CommittedPositions {
     /** The log start offset, by the committed entries. */
     long logStart() {
         return logStart.get();
+    }
+
+    /** The objects in tiered storage, by the committed entries. Changes after {@link #logStart} and {@link #localStartIndex}. */
+    TierList tier() {
+        return tier.get();
+    }
+
+    /** A snapshot at this index or later has the local start offset of {@link #tier}. */
+    long localStartIndex() {
+        return localStartIndex.get();
+    }
+
+    /** A batch has changed the list of tiered objects. Returns whether more records may leave the disk. */
+    boolean tierChanged(long index, TierList before, TierList after) {
+        logStart.appended(index, after.start());
+        tier.appended(index, after);
+        boolean movesLocalStart = after.localStart() > before.localStart();
+        if (movesLocalStart) {
+            localStartIndex.appended(index, index);
+        }
+        return movesLocalStart || after.start() > before.start();
     }
 
     /** Up to where the log is to be compacted, by the committed entries. */
@@ -70,11 +94,13 @@ final class CommittedPositions {
     /**
      * Entries up to the index are committed.
      *
-     * @param transactions forgets the aborted transactions before the log start offset, after that has moved: see {@link PartitionReader#aborted}
+     * @param transactions forgets the aborted transactions before the local start offset, after that has moved: see {@link PartitionReader#aborted}
      */
     void committed(long index, TransactionTable transactions) {
         logStart.committed(index);
-        transactions.startsAt(logStart.get());
+        localStartIndex.committed(index);
+        tier.committed(index);
+        transactions.startsAt(Math.max(logStart.get(), tier.get().localStart()));
         compaction.committed(index);
         copy.committed(index);
         if (stable.committed(index)) {
@@ -85,14 +111,17 @@ final class CommittedPositions {
     /** The uncommitted batches may be gone. Those that are still in the log have to be reported again. */
     void forgetUncommitted() {
         logStart.forgetPending();
+        localStartIndex.forgetPending();
+        tier.forgetPending();
         compaction.forgetPending();
         stable.forgetPending();
         copy.forgetUncommitted();
     }
 
-    /** Takes the log start offset and the compaction mark of a snapshot, which holds committed entries only. */
+    /** Takes the positions of a snapshot, which holds committed entries only. */
     void restored(PartitionState snapshot) {
         logStart.restored(snapshot.logStart());
+        tier.restored(snapshot.tier());
         compaction.restored(snapshot.compaction().mark());
         CopyHistory history = snapshot.copy();
         if (history != null) {

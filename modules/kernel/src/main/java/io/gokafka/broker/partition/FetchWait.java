@@ -30,15 +30,22 @@ public final class FetchWait<K> implements AutoCloseable {
      *
      * @param end the offset up to which the reader could read
      * @param bytes a count that grows with the committed bytes
+     * @param downloads a count that grows when a download from tiered storage ends
      */
-    public record Mark(Role role, boolean takesPart, long bytes, long highWatermark, long end) {
+    public record Mark(Role role, boolean takesPart, long bytes, long highWatermark, long end, long downloads) {
         private static Mark of(HostedPartition partition, Isolation isolation) {
             PartitionReader reader = partition.reader();
             Role role = partition.replica().role();
             long bytes = reader.committedBytes();
             // The end first: a reader at the high watermark must see a commit between the two as growth.
             long end = reader.end(isolation);
-            return new Mark(role, partition.replica().takesPart(), bytes, reader.highWatermark(), end);
+            return new Mark(
+                    role,
+                    partition.replica().takesPart(),
+                    bytes,
+                    reader.highWatermark(),
+                    end,
+                    reader.tier().wakeUps());
         }
 
         /** Whether a transaction or the topic's delay keeps committed records from the reader. */
@@ -57,7 +64,8 @@ public final class FetchWait<K> implements AutoCloseable {
             PartitionReader reader = partition.reader();
             if (!partition.replica().role().equals(mark.role)
                     || partition.replica().takesPart() != mark.takesPart
-                    || reader.logStartOffset() > offset) {
+                    || reader.logStartOffset() > offset
+                    || (reader.tier().wakeUps() != mark.downloads && reader.isTiered(offset))) {
                 return ANY;
             }
             long now = reader.end(isolation);

@@ -2,17 +2,12 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.EntryVerifier;
-import io.gokafka.api.storage.LogSlice;
-import io.gokafka.api.storage.OffsetOutOfRangeException;
-import io.gokafka.api.storage.StorageException;
+import io.gokafka.api.request.TieredObject;
+import io.gokafka.broker.tier.TierList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +18,15 @@ import org.jspecify.annotations.Nullable;
  * {@link RequestException} with {@code NO_LEADER} says that a new pin is needed. Threading: safe for use by several threads.
  */
 public final class LogPin implements AutoCloseable {
-    private static final int READ_BYTES = 1 << 20;
-
     /**
      * The log at the moment of the backup.
      *
      * @param start the log start offset
      * @param end the high watermark
      * @param tombstonesBelow compaction may have removed tombstones and markers below this offset
+     * @param tieredEnd tiered storage has the records below this offset
      */
-    public record Noted(long start, long end, long tombstonesBelow, long bytes) {}
+    public record Noted(long start, long end, long tombstonesBelow, long bytes, long tieredEnd) {}
 
     /**
      * How far a read has come.
@@ -46,6 +40,8 @@ public final class LogPin implements AutoCloseable {
     private final StateTracker tracker;
     private final Compaction compaction;
     private final LogPins pins;
+    private final CommittedBatches batches;
+    private final TierReader tierReader;
     private final int topicMaxBatchBytes;
     private final long term;
     private final CompactionMark markAtPin;
@@ -53,8 +49,17 @@ public final class LogPin implements AutoCloseable {
     private volatile boolean stopsCompaction;
     private volatile boolean isClosed;
     private volatile @Nullable Noted noted;
+    private volatile TierList tierAtNote = TierList.NONE;
 
-    LogPin(Replica replica, StateTracker tracker, Compaction compaction, LogPins pins, int topicMaxBatchBytes) {
+    LogPin(
+            Replica replica,
+            StateTracker tracker,
+            Compaction compaction,
+            LogPins pins,
+            TierReader tierReader,
+            int topicMaxBatchBytes) {
+        this.batches = new CommittedBatches(replica);
+        this.tierReader = tierReader;
         this.topicMaxBatchBytes = topicMaxBatchBytes;
         this.replica = replica;
         this.tracker = tracker;
@@ -77,16 +82,15 @@ public final class LogPin implements AutoCloseable {
 
     /** Whether the log still has the batch at which an earlier read has ended. A recovery may have put other records there. Blocks. */
     public boolean continues(Position earlier) {
-        if (earlier.end() <= tracker.logStart()
+        if (earlier.end() <= tracker.localStart()
                 || earlier.end() > replica.highWatermark().offset()) {
             return false;
         }
-        RecordBatch last =
-                entries(indexAt(earlier.end() - 1), 1).batches().iterator().next();
+        RecordBatch last = batches.at(earlier.end() - 1);
         // Compaction changes a batch's checksum, but never the term at an offset.
         return earlier.end() <= tracker.compactionMark().upTo()
-                ? fingerprint(last) >>> Integer.SIZE == earlier.fingerprint() >>> Integer.SIZE
-                : last.nextOffset() == earlier.end() && fingerprint(last) == earlier.fingerprint();
+                ? CommittedBatches.fingerprint(last) >>> Integer.SIZE == earlier.fingerprint() >>> Integer.SIZE
+                : last.nextOffset() == earlier.end() && CommittedBatches.fingerprint(last) == earlier.fingerprint();
     }
 
     /** Lets deleted records below an offset leave the disk. */
@@ -96,14 +100,18 @@ public final class LogPin implements AutoCloseable {
 
     /** Notes the moment of the backup. Does not block. */
     public Noted note() {
+        TierList tier = tracker.tier(); // before the start, so that the list has each offset from the start on
         long start = tracker.logStart();
         long tombstonesBelow = tracker.compactionMark().tombstonesBelow();
         Noted now = new Noted(
                 start,
                 Math.max(start, replica.highWatermark().offset()),
                 tombstonesBelow,
-                replica.log().sizeInBytes());
+                replica.log().sizeInBytes(),
+                tier.end() > start ? tier.end() : 0);
         requireLeadership();
+        tierAtNote = tier;
+        keepFrom(Math.max(keptFrom, now.tieredEnd()));
         noted = now;
         return now;
     }
@@ -126,7 +134,7 @@ public final class LogPin implements AutoCloseable {
             stopsCompaction = true;
             compaction.awaitRound();
         }
-        Position position = readBatches(new Position(from, 0), moment.end(), maxBytes, each);
+        Position position = batches.read(from, moment.end(), maxBytes, each);
         if (isClosed) {
             throw lost("its pin has ended");
         }
@@ -135,76 +143,22 @@ public final class LogPin implements AutoCloseable {
 
     /** About the largest batch that a read from an offset may hold: the first batch, or what the topic allows. Blocks. */
     public int maxBatchBytes(long from) {
-        long index = indexAt(from);
-        return checked(() -> {
-            try (LogSlice first = replica.log().readEntries(index, index, 1)) {
-                return Math.max(Math.toIntExact(first.size()), topicMaxBatchBytes);
-            }
-        });
+        return Math.max(batches.sizeAt(from), topicMaxBatchBytes);
     }
 
-    private Position readBatches(Position from, long end, int maxBytes, Consumer<RecordBatch> each) {
-        Position position = from;
-        long bytes = 0;
-        for (long index = indexAt(from.end()); position.end() < end; ) {
-            EntryRun run = entries(index, READ_BYTES);
-            for (RecordBatch batch : run.batches()) {
-                if (!batch.takesOffsets()) {
-                    continue;
-                }
-                if (batch.baseOffset() >= end || (bytes > 0 && bytes + batch.sizeInBytes() > maxBytes)) {
-                    return position;
-                }
-                if (batch.recordCount() > 0) {
-                    each.accept(batch);
-                    bytes += batch.sizeInBytes();
-                }
-                position = new Position(Math.min(end, batch.nextOffset()), fingerprint(batch));
-            }
-            index = run.nextIndex();
+    /** The next objects with batches that tiered storage had at the noted moment. The first object has an offset. Blocks. */
+    public List<TieredObject> tiered(long from) {
+        List<TieredObject> objects = tierAtNote.from(from);
+        if (objects.isEmpty()) {
+            throw lost("offset " + from + " is not tiered");
         }
-        return position;
-    }
-
-    private long indexAt(long offset) {
-        return checked(() ->
-                replica.log().entryAtOffset(offset).orElseThrow(this::deleted).index());
-    }
-
-    /** At least one entry. */
-    private EntryRun entries(long index, int maxBytes) {
-        EntryRun run = checked(() ->
-                EntryVerifier.read(replica.log(), index, replica.log().bounds().lastIndex(), maxBytes));
-        if (run.isEmpty()) {
-            throw deleted();
-        }
-        return run;
-    }
-
-    private <T> T checked(Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (OffsetOutOfRangeException e) {
-            throw deleted();
-        } catch (CorruptLogException damage) {
-            replica.fail(damage);
-            throw lost("its leader's log is damaged");
-        } catch (StorageException e) {
-            throw lost(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static long fingerprint(RecordBatch batch) {
-        return ((long) batch.leaderEpoch() << Integer.SIZE) | (batch.crc() & 0xFFFF_FFFFL);
-    }
-
-    private RequestException deleted() {
-        return lost("its records were deleted before their upload");
+        return objects.getFirst().isIndex()
+                ? TierList.from(tierReader.listed(objects.getFirst()), from)
+                : objects.stream().takeWhile(object -> !object.isIndex()).toList();
     }
 
     private RequestException lost(String why) {
-        String partition = replica.id().value().replaceFirst("\\.[0-9a-f]{32}$", "");
-        return new RequestException(ErrorCode.NO_LEADER, "partition " + partition + " cannot be read: " + why);
+        return batches.lost(why);
     }
 
     long keptFrom() {

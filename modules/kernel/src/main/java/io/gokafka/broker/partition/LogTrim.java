@@ -6,7 +6,7 @@ import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
 
 /**
- * Drops the log's entries before the entry that contains the log start offset. A log never begins after its snapshot, so a newer snapshot may have to
+ * Drops the log's entries before the entry that contains the log start offset, or the local start offset of a tiered partition. A log never begins after its snapshot, so a newer snapshot may have to
  * be saved first.
  *
  * <p>Threading: safe for use by several threads. Blocks, so the group's thread must not call it.
@@ -16,6 +16,7 @@ final class LogTrim {
     private final StateTracker tracker;
     private final LogPins pins;
     private volatile long allowedByLeader;
+    private volatile long seenInStore;
 
     LogTrim(Replica replica, StateTracker tracker, LogPins pins) {
         this.pins = pins;
@@ -28,11 +29,30 @@ final class LogTrim {
         allowedByLeader = Math.min(offset, replica.highWatermark().offset());
     }
 
+    /** Also trims tiered records below an offset, up to which this broker has found the objects in the store. */
+    void allowTiered(long offset) {
+        seenInStore = offset;
+    }
+
+    /** Without the list in its snapshot, a restarted replica would take the tiered records for deleted. */
+    private long tieredBelow(LogBounds bounds) {
+        long offset = Math.min(tracker.tier().localStart(), seenInStore);
+        if (offset <= bounds.startOffset() || snapshotIndex() >= tracker.localStartIndex()) {
+            return offset;
+        }
+        tracker.saveSoon();
+        return 0;
+    }
+
+    private long snapshotIndex() {
+        return replica.snapshot().map(Snapshot::index).orElse(0L);
+    }
+
     /** Trims as far as the snapshot allows, and requests a newer snapshot if more can go. */
     void run() {
         PartitionLog log = replica.log();
         LogBounds bounds = log.bounds();
-        long start = Math.max(pins.trimmableBelow(tracker.logStart()), allowedByLeader);
+        long start = Math.max(pins.trimmableBelow(Math.max(tracker.logStart(), tieredBelow(bounds))), allowedByLeader);
         if (start <= bounds.startOffset()) {
             return;
         }
@@ -41,7 +61,7 @@ final class LogTrim {
             return;
         }
         // After a crash, an installed snapshot may be ahead of a log that was not reset yet.
-        long allowed = Math.min(replica.snapshot().map(Snapshot::index).orElse(0L), replica.commitIndex());
+        long allowed = Math.min(snapshotIndex(), replica.commitIndex());
         replica.dropPrefix(Math.min(wanted, allowed));
         if (wanted > allowed) {
             tracker.saveSoon();

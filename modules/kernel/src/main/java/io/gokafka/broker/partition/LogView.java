@@ -2,6 +2,7 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.BatchHeader;
 import io.gokafka.api.request.AbortedTransaction;
+import io.gokafka.broker.tier.TierList;
 import java.util.Iterator;
 import java.util.List;
 
@@ -16,6 +17,21 @@ interface LogView {
 
     /** The log start offset: the first offset that clients can read. */
     long logStart();
+
+    /** The log start offset by the committed entries. This replica may have freed more. */
+    default long committedLogStart() {
+        return logStart();
+    }
+
+    /** The first offset that is read from the stored log. The offsets from the log start offset up to here are read from tiered storage. */
+    default long localStart() {
+        return logStart();
+    }
+
+    /** The objects in tiered storage, by the committed entries; cheap. */
+    default TierList tier() {
+        return TierList.NONE;
+    }
 
     /** A count that grows by at least the bytes of each commit; cheap. */
     long committedBytes();

@@ -83,7 +83,8 @@ final class NextRecord {
         return true; // dropped meanwhile: the read will report that
     }
 
-    private static boolean hasRecord(RecordBatch batch, long from) {
+    /** Whether a batch has a record at an offset or later. */
+    static boolean hasRecord(RecordBatch batch, long from) {
         if (batch.recordCount() > batch.lastOffsetDelta()) {
             return true; // compaction has removed no record
         }

@@ -9,12 +9,13 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.PartitionLog;
-import io.gokafka.api.storage.TermStart;
+import io.gokafka.broker.tier.TierList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Finds committed offsets by timestamp and by term.
+ * Finds committed offsets in the stored log, by timestamp and by term. A search ends at its {@code limit}.
  *
  * <p>A batch may be unreadable: it is damaged, decompresses to too many bytes, or has an unavailable codec. A search by timestamp then answers from
  * the batch's header, and marks the result as inexact where it may be.
@@ -32,26 +33,20 @@ final class OffsetSearch {
         this.logStart = logStart;
     }
 
-    /** @param limit the offset at which the search ends */
-    ListOffsets.Result find(ListOffsets.Query query, long limit) {
-        return switch (query) {
-            case ListOffsets.Query.Earliest() -> withTermAt(logStart.getAsLong(), NONE);
-            case ListOffsets.Query.Latest() -> latest(limit);
-            case ListOffsets.Query.AtTime(long timestamp) -> atTime(timestamp, limit);
-            case ListOffsets.Query.MaxTimestamp() -> maxTimestamp(limit);
-        };
+    /** The first offset of the stored log that clients can read. */
+    ListOffsets.Result earliest() {
+        return withTermAt(logStart.getAsLong(), NONE);
     }
 
     /** As in Kafka: a term without records ends where the next term begins, and a future term has no known end. */
-    EndOfTerm.Result endOfTerm(long term) {
-        long limit = replica.highWatermark().offset();
-        TermStart floor = null;
-        for (TermStart start : replica.log().terms()) {
-            if (start.term() > term) {
-                long end = Math.max(logStart.getAsLong(), Math.min(limit, start.offset()));
+    static EndOfTerm.Result endOfTerm(long term, List<TierList.Term> terms, long start, long limit) {
+        TierList.Term floor = null;
+        for (TierList.Term each : terms) {
+            if (each.term() > term) {
+                long end = Math.max(start, Math.min(limit, each.offset()));
                 return term < 0 ? none() : new EndOfTerm.Result(floor == null ? term : floor.term(), end);
             }
-            floor = start;
+            floor = each;
         }
         return floor != null && floor.term() == term ? new EndOfTerm.Result(term, limit) : none();
     }
@@ -60,12 +55,12 @@ final class OffsetSearch {
         return new EndOfTerm.Result(NONE, NONE);
     }
 
-    private ListOffsets.Result latest(long limit) {
+    ListOffsets.Result latest(long limit) {
         return new ListOffsets.Result(limit, NONE, replica.role().term());
     }
 
     /** The result for an offset, with the current term if the offset has no record yet. */
-    private ListOffsets.Result withTermAt(long offset, long timestamp) {
+    ListOffsets.Result withTermAt(long offset, long timestamp) {
         long term = replica.log()
                 .entryAtOffset(offset)
                 .map(EntryPosition::term)
@@ -73,7 +68,7 @@ final class OffsetSearch {
         return new ListOffsets.Result(offset, timestamp, term);
     }
 
-    private ListOffsets.Result atTime(long timestamp, long limit) {
+    ListOffsets.Result atTime(long timestamp, long limit) {
         PartitionLog log = replica.log();
         Optional<EntryPosition> entry = log.entryAtTime(timestamp);
         while (entry.isPresent() && entry.get().nextOffset() <= limit) {
@@ -90,7 +85,7 @@ final class OffsetSearch {
      * Finds the highest committed timestamp by binary search, with at most one look-up for each bit. That works because a higher timestamp is never
      * first reached by an earlier entry.
      */
-    private ListOffsets.Result maxTimestamp(long limit) {
+    ListOffsets.Result maxTimestamp(long limit) {
         if (!isReached(0, limit)) {
             return new ListOffsets.Result(limit, NONE);
         }
@@ -142,11 +137,11 @@ final class OffsetSearch {
         RecordBatch batch =
                 RecordBatch.at(EntryVerifier.read(replica.log(), entry.index(), entry.index(), entry.sizeInBytes())
                         .bytes());
-        return batch.isControl() ? Optional.empty() : inBatch(batch, timestamp);
+        return batch.isControl() ? Optional.empty() : inBatch(batch, timestamp, logStart.getAsLong());
     }
 
-    private Optional<ListOffsets.Result> inBatch(RecordBatch batch, long timestamp) {
-        long start = logStart.getAsLong();
+    /** The first record from {@code start} on whose timestamp is at least {@code timestamp}, in a batch whose highest timestamp is at least that. */
+    static Optional<ListOffsets.Result> inBatch(RecordBatch batch, long timestamp, long start) {
         if (batch.isLogAppendTime()) {
             return Optional.of(result(Math.max(start, batch.baseOffset()), batch.maxTimestamp(), batch));
         }

@@ -37,6 +37,7 @@ public final class Partition implements HostedPartition {
     private final Compaction compaction;
     private final CopyWriter copy;
     private final LogPins pins;
+    private final PartitionTier tier;
     private volatile TopicConfig config;
 
     private Partition(
@@ -54,9 +55,15 @@ public final class Partition implements HostedPartition {
         this.pins = observed.pins;
         this.copy = new CopyWriter(name, replica, tracker, services);
         this.writer = new PartitionWriter(name, replica, tracker, services, () -> this.config, copy);
-        this.reader = new PartitionReader(replica, tracker, services.clock());
+        this.reader = new PartitionReader(
+                replica,
+                tracker,
+                services.clock(),
+                new TierReader(replica, tracker, services.tiers(), name.partition()));
+        this.reader.setTiering(config.tiering().isOn());
         this.reader.delayBy(config.timestamps().deliveryDelayMillis());
         this.deletion = new RecordDeletion(replica, tracker, services);
+        this.tier = new PartitionTier(replica, tracker, reader, deletion, trim, services.clock());
         this.compaction = new Compaction(replica, tracker, services, canCompact, this::dueOffset, pins);
     }
 
@@ -127,10 +134,20 @@ public final class Partition implements HostedPartition {
         return copy;
     }
 
+    /** For the job that moves this partition's records to tiered storage. */
+    public PartitionTier tier() {
+        return tier;
+    }
+
     /** Pins the leader's log for a backup. The caller closes the pin. */
     public LogPin pin() {
-        LogPin pin =
-                new LogPin(replica, tracker, compaction, pins, Math.min(config.maxBatchBytes(), CopiedBatch.MAX_BYTES));
+        LogPin pin = new LogPin(
+                replica,
+                tracker,
+                compaction,
+                pins,
+                reader.tier(),
+                Math.min(config.maxBatchBytes(), CopiedBatch.MAX_BYTES));
         pins.add(pin);
         return pin;
     }
@@ -148,6 +165,7 @@ public final class Partition implements HostedPartition {
     @Override
     public void reconfigure(TopicConfig newConfig) {
         config = newConfig;
+        reader.setTiering(newConfig.tiering().isOn());
         reader.delayBy(newConfig.timestamps().deliveryDelayMillis());
         replica.log().reconfigure(newConfig.effectiveLog());
     }
@@ -204,7 +222,7 @@ public final class Partition implements HostedPartition {
         trim.run();
     }
 
-    /** On the leader: retention or a client has asked to delete the records below this offset, whether that is committed or not. */
+    /** On the leader: retention or a client has asked to delete the records below this offset, or those records are in tiered storage. */
     public long deletableBelow() {
         return deletion.deletableBelow();
     }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.record.Hole;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.ErrorCode;
@@ -14,6 +15,9 @@ import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.PlacedSlice;
+import io.gokafka.broker.tier.TierList;
+import io.gokafka.broker.tier.TieredReads;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +26,25 @@ import java.util.function.Supplier;
 /**
  * Reads one partition, never beyond the high watermark nor before its start. Records that the topic's delay holds back are not read.
  *
+ * <p>Records below the local start offset come from tiered storage. A read of such records begins a download, and fails with {@code OVERLOADED}
+ * until the download has ended. {@code STORAGE_ERROR} says that the download has failed. Neither error stops the replica.
+ *
  * <p>Threading: safe for use by several threads.
  */
 public final class PartitionReader {
+    /** For how long a request waits for a download from tiered storage. */
+    public static final Duration LOAD_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Whether a read from tiered storage would find its records in memory. */
+    public enum Download {
+        /** A read returns records. */
+        DONE,
+        /** The end of the download wakes the partition's watchers. */
+        RUNNING,
+        /** A read tells why. The download is repeated. */
+        FAILED
+    }
+
     /** The largest size of an entry that takes no offsets. */
     private static final long LARGEST_OWN_ENTRY = 64 << 10;
 
@@ -33,10 +53,12 @@ public final class PartitionReader {
 
     private final Replica replica;
     private final LogView view;
-    private final OffsetSearch search;
+    private final TierReader tier;
+    private final PartitionSearch search;
     private final CheckedOffsets checked;
     private final NextRecord nextRecord;
     private final DeliveryDelay delay;
+    private volatile boolean isTieringOn;
 
     /** Reads a replica without transactions, whose log start offset is that of its stored log. */
     public PartitionReader(Replica replica) {
@@ -44,17 +66,35 @@ public final class PartitionReader {
     }
 
     PartitionReader(Replica replica, LogView view, InstantSource clock) {
+        this(replica, view, clock, new TierReader(replica, view, TieredReads.NONE, 0));
+    }
+
+    PartitionReader(Replica replica, LogView view, InstantSource clock, TierReader tier) {
+        this.tier = tier;
         this.replica = replica;
         this.view = view;
-        this.search = new OffsetSearch(replica, view::logStart);
+        this.search = new PartitionSearch(replica, view, tier);
         this.checked = new CheckedOffsets(clock, replica.log().bounds().endOffset());
         this.nextRecord = new NextRecord(replica.log(), view::compactedTo);
-        this.delay = new DeliveryDelay(replica, view::logStart, clock);
+        this.delay = new DeliveryDelay(replica, view::localStart, clock);
     }
 
     /** Sets the topic's {@code delivery.delay.ms}; 0 for no delay. */
     void delayBy(long millis) {
         delay.set(millis);
+    }
+
+    /** Sets the topic's {@code remote.storage.enable}. */
+    void setTiering(boolean isOn) {
+        isTieringOn = isOn;
+    }
+
+    TierReader tier() {
+        return tier;
+    }
+
+    List<TierList.Term> terms() {
+        return search.terms();
     }
 
     /**
@@ -89,6 +129,34 @@ public final class PartitionReader {
         return view.logStart();
     }
 
+    /** The log start offset by the committed entries. {@link #logStartOffset} may be higher, when this replica has freed more. */
+    public long committedLogStart() {
+        return view.committedLogStart();
+    }
+
+    /** Whether a read from an offset goes to tiered storage; cheap. */
+    public boolean isTiered(long offset) {
+        return !view.tier().isEmpty() && offset < view.localStart() && offset >= view.logStart();
+    }
+
+    /** Begins the download for a read from a {@linkplain #isTiered tiered} offset. Does not wait. */
+    public Download download(long offset, Isolation isolation) {
+        try {
+            TierReader.Read read = tier.read(offset, end(isolation), 1);
+            if (read instanceof TierReader.Batches(TieredSlice slice)) {
+                slice.close();
+            }
+            return read instanceof TierReader.Loading ? Download.RUNNING : Download.DONE;
+        } catch (RequestException e) {
+            return Download.FAILED;
+        }
+    }
+
+    /** The highest timestamp near a {@linkplain #isTiered tiered} offset, without a download; -1 for none. */
+    public long timestampNear(long offset) {
+        return tier.objectAt(offset).maxRecordTimestamp();
+    }
+
     /** A count that grows by at least the bytes of each commit; cheap. */
     long committedBytes() {
         return view.committedBytes();
@@ -108,7 +176,38 @@ public final class PartitionReader {
     /** Like {@link #read(long, int)}, up to the {@link #end} of an isolation level. */
     LogSlice read(long offset, int maxBytes, Isolation isolation) {
         checkRange(offset);
-        return readBelow(end(isolation), offset, maxBytes, isolation);
+        long limit = end(isolation);
+        return isTiered(offset)
+                ? readTiered(limit, offset, maxBytes, isolation)
+                : readBelow(limit, offset, maxBytes, isolation);
+    }
+
+    private LogSlice readTiered(long limit, long offset, int maxBytes, Isolation isolation) {
+        return switch (tier.read(offset, limit, maxBytes)) {
+            case TierReader.Loading() -> throw TierReader.stillLoading();
+            case TierReader.Batches(TieredSlice slice) -> {
+                tier.delivered(slice);
+                yield slice;
+            }
+            case TierReader.Gap(long end)
+            when end < limit || offset >= limit -> readBelow(limit, end, maxBytes, isolation);
+            case TierReader.Gap _ ->
+                LogSlice.of(Hole.of(
+                                1,
+                                offset,
+                                Math.min(limit - offset, Hole.MAX),
+                                Math.max(0, view.tier().termAt(offset)))
+                        .buffer());
+        };
+    }
+
+    /** As {@link #find}, and waits for a download from tiered storage, for {@link #LOAD_TIMEOUT} at most. */
+    public StoredBatches awaitAndFind(long offset, int maxBytes, Isolation isolation) {
+        if (isTiered(offset)) {
+            var _ = tier.await(
+                    () -> Optional.of(download(offset, isolation)).filter(state -> state != Download.RUNNING));
+        }
+        return find(offset, maxBytes, isolation);
     }
 
     /** Reads batches that the broker itself will inspect. {@link HostedPartition#fetch} is for batches that only pass through to a consumer. */
@@ -130,9 +229,9 @@ public final class PartitionReader {
                 long to = isolation == Isolation.READ_COMMITTED
                         ? Math.min(limit, view.abortMarkerFrom(from, MOST_ABORTED_A_READ))
                         : limit;
-                return watched(read(from, checked.at(from, bounds.endOffset()), to, maxBytes), compactedAway);
+                return watched(read(from, checked.at(from, bounds.endOffset()), to, maxBytes), offset, compactedAway);
             } catch (OffsetOutOfRangeException e) {
-                throw outOfRange(offset);
+                throw isTiered(offset) ? movedToTier() : outOfRange(offset);
             }
         });
     }
@@ -154,10 +253,16 @@ public final class PartitionReader {
         if (records.size() == 0) {
             return List.of();
         }
+        if (records instanceof TieredSlice tiered) {
+            return tiered.aborted();
+        }
         List<AbortedTransaction> aborted =
                 view.hasAbortedFrom(offset) ? undamaged(() -> view.aborted(new SliceHeaders(records))) : List.of();
         if (offset < logStartOffset()) {
             throw outOfRange(offset);
+        }
+        if (records instanceof WatchedSlice read && read.from() < view.tier().localStart()) {
+            throw movedToTier(); // the table has forgotten the aborted transactions below that offset
         }
         if (records instanceof WatchedSlice read
                 && view.compactedAwayBelow() > Math.max(offset, read.compactedAwayBelow())) {
@@ -222,8 +327,8 @@ public final class PartitionReader {
     }
 
     /** An unverified slice is read only while it is sent, so damage that is found then must still stop the replica. */
-    private LogSlice watched(LogSlice slice, long compactedAway) {
-        return slice.size() == 0 ? slice : new WatchedSlice(slice, this::stop, compactedAway);
+    private LogSlice watched(LogSlice slice, long from, long compactedAway) {
+        return slice.size() == 0 ? slice : new WatchedSlice(slice, this::stop, from, compactedAway);
     }
 
     /** Runs a read. Damage stops the replica, so that the log can be repaired and clients look for another leader. */
@@ -286,7 +391,7 @@ public final class PartitionReader {
         if (!(query instanceof ListOffsets.Query.Earliest)) { // every replica learns the log start in time
             LeadershipProof.await(replica);
         }
-        return undamaged(() -> search.find(query, end(isolation)));
+        return undamaged(() -> search.find(query, end(isolation), isTieringOn));
     }
 
     /** Finds where the records of a term end. Proves the leadership first, so that no client wrongly concludes that the log was truncated. */
@@ -295,7 +400,20 @@ public final class PartitionReader {
         return undamaged(() -> search.endOfTerm(term));
     }
 
+    private static RequestException movedToTier() {
+        return new RequestException(
+                ErrorCode.OVERLOADED, "the records have moved to tiered storage while they were read; try again");
+    }
+
+    /** A follower with a full disk frees tiered records before it learns of their objects. A client must not take those records for deleted. */
     private RequestException outOfRange(long offset) {
+        if (isTieringOn
+                && offset >= view.committedLogStart()
+                && offset < logStartOffset()
+                && !replica.isLeaderReady()) {
+            return new RequestException(
+                    ErrorCode.NO_LEADER, "this replica lacks offset " + offset + "; ask the leader");
+        }
         return new RequestException(
                 ErrorCode.OFFSET_OUT_OF_RANGE,
                 "offset " + offset + " is out of range: the partition has " + logStartOffset() + " to "

@@ -1,6 +1,7 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.broker.tier.TieredReads;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  * @param tables bounds the tables of all partitions together
  * @param unsaved counts what a start after a crash would read again
  * @param schemas checks the records of topics that demand a schema id
+ * @param tiers reads from tiered storage
  */
 public record PartitionServices(
         InstantSource clock,
@@ -28,8 +30,9 @@ public record PartitionServices(
         TransactionCheck transactions,
         TableBudget tables,
         UnsavedBytes unsaved,
-        SchemaCheck schemas) {
-    /** Without a schema registry. */
+        SchemaCheck schemas,
+        TieredReads tiers) {
+    /** Without a schema registry and tiered storage. */
     public PartitionServices(
             InstantSource clock,
             Supplier<Set<BrokerId>> reachable,
@@ -47,7 +50,8 @@ public record PartitionServices(
                 transactions,
                 tables,
                 new UnsavedBytes(),
-                SchemaCheck.NONE);
+                SchemaCheck.NONE,
+                TieredReads.NONE);
     }
 
     /** Without a bound for the tables of all partitions together. */

@@ -7,6 +7,8 @@ import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.broker.codec.StoredInput;
 import io.gokafka.broker.compaction.CompactionHistory;
+import io.gokafka.broker.tier.TierCodec;
+import io.gokafka.broker.tier.TierList;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -33,12 +35,16 @@ final class PartitionState {
     /** Has the history of a copy, and then an image of version 3 or 4. It is written only for logs that a link has written to. */
     private static final byte COPY_VERSION = 5;
 
+    /** Has the list of tiered objects, and then an image of version 3, 4 or 5. It is written only for logs that were tiered. */
+    private static final byte TIER_VERSION = 6;
+
     private final InstantSource clock;
     private final TransactionTable transactions = new TransactionTable();
     private final ProducerTable producers = new ProducerTable(transactions);
     private long logStart;
     private CompactionHistory compaction = CompactionHistory.NONE;
     private @Nullable CopyHistory copy;
+    private TierList tier = TierList.NONE;
 
     PartitionState(InstantSource clock) {
         this.clock = clock;
@@ -67,6 +73,11 @@ final class PartitionState {
         return copy;
     }
 
+    /** The objects in tiered storage, including uncommitted changes. */
+    TierList tier() {
+        return tier;
+    }
+
     /** Applies one more batch of the log. */
     void apply(RecordBatch batch) {
         if (batch.isTransactional()) {
@@ -78,10 +89,10 @@ final class PartitionState {
             producers.forget(batch.producerId());
         }
         // The aborted transactions stay: readers may read below the new start until that start is committed.
-        LogStart.of(batch).ifPresent(start -> logStart = Math.max(logStart, start.offset()));
+        LogStart.of(batch).ifPresent(start -> startAt(start.offset()));
         CompactionMark.of(batch).ifPresent(this::compact);
         if (!batch.takesOffsets()) {
-            applyCopyControl(batch);
+            applyControl(batch);
         } else if (copy != null) {
             copy = copy.after(batch);
         }
@@ -92,7 +103,7 @@ final class PartitionState {
         return batch.isTransactional() && !batch.isControl();
     }
 
-    private void applyCopyControl(RecordBatch batch) {
+    private void applyControl(RecordBatch batch) {
         ControlBatch control = ControlBatch.of(batch);
         if (control.type() == ControlBatch.Type.SOURCE_EPOCH) {
             CopyNote note = CopyNote.of(control.value());
@@ -105,6 +116,16 @@ final class PartitionState {
             // An earlier version remembered the source's producers. A new batch must not pass for a duplicate.
             producers.clear();
             copy = copy.promoted();
+        } else if (control.type() == ControlBatch.Type.TIERED) {
+            tier = tier.after(TierCodec.change(control.value()));
+            startAt(tier.start());
+        }
+    }
+
+    private void startAt(long offset) {
+        logStart = Math.max(logStart, offset);
+        if (tier.changes() > 0 && tier.start() < logStart) {
+            tier = tier.startingAt(logStart);
         }
     }
 
@@ -119,6 +140,12 @@ final class PartitionState {
         ByteArrayOutputStream bytes =
                 new ByteArrayOutputStream(2048 + 160 * producers.size() + 32 * transactions.abortedCount());
         try (DataOutputStream out = new DataOutputStream(bytes)) {
+            if (tier.changes() > 0) {
+                byte[] list = TierCodec.toBytes(tier);
+                out.writeByte(TIER_VERSION);
+                out.writeInt(list.length);
+                out.write(list);
+            }
             if (copy != null) {
                 out.writeByte(COPY_VERSION);
                 copy.write(out);
@@ -143,11 +170,16 @@ final class PartitionState {
         logStart = 0;
         compaction = CompactionHistory.NONE;
         copy = null;
+        tier = TierList.NONE;
         if (image.length == 0) {
             return;
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(image))) {
             byte version = in.readByte();
+            if (version == TIER_VERSION) {
+                tier = TierCodec.list(StoredInput.bytes(in));
+                version = in.readByte();
+            }
             if (version == COPY_VERSION) {
                 copy = CopyHistory.read(in);
                 version = in.readByte();

@@ -81,11 +81,14 @@ final class RecordDeletion {
 
     /** See {@link Partition#deletableBelow}. */
     long deletableBelow() {
-        return Math.max(deletableBelow.get(), tracker.logStart());
+        return Math.max(deletableBelow.get(), tracker.localStart());
     }
 
     /** Scans a segment up to its first entry with records. The scan is short, because compaction merges adjacent entries without records. */
     private boolean hasRecords(LogSegment segment) {
+        if (TierSegments.isObject(segment)) {
+            return segment.sizeInBytes() > 0;
+        }
         Optional<EntryPosition> entry = replica.log().entryAtOffset(segment.baseOffset());
         while (entry.isPresent() && entry.get().baseOffset() < segment.nextOffset()) {
             if (entry.get().hasRecords()) {
@@ -94,6 +97,14 @@ final class RecordDeletion {
             entry = replica.log().entryAtIndex(entry.get().nextIndex());
         }
         return false;
+    }
+
+    /** The offset below which local retention lets records leave the disks; no record from {@code limit} on. {@code due} is the first delayed offset. */
+    long localStart(TopicConfig topic, long due, long limit) {
+        long now = clock.millis();
+        List<LogSegment> segments = RetentionRules.withDueBytes(replica.log().segments(), due, topic.timestamps(), now);
+        return RetentionRules.start(
+                segments, Math.min(due, limit), topic.effectiveLocalRetention(now), this::hasRecords, now);
     }
 
     /**
@@ -107,8 +118,8 @@ final class RecordDeletion {
         }
         long start = tracker.logStart();
         long now = clock.millis();
-        List<LogSegment> segments =
-                RetentionRules.withDueBytes(replica.log().segments(), limit, topic.timestamps(), now);
+        List<LogSegment> segments = RetentionRules.withDueBytes(
+                TierSegments.all(tracker.tier(), replica.log().segments()), limit, topic.timestamps(), now);
         long newStart = RetentionRules.start(segments, limit, topic.effectiveRetention(now), this::hasRecords, now);
         deletableBelow.accumulateAndGet(newStart, Math::max);
         if (newStart > start && replica.isLeaderReady() && underway.isDone()) {

@@ -14,6 +14,7 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.SnapshotStore;
 import io.gokafka.broker.compaction.CompactionHistory;
 import io.gokafka.broker.partition.SnapshotSaver.Image;
+import io.gokafka.broker.tier.TierList;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -89,7 +90,29 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     /** The first offset that clients see. Stored records below this offset are the rest of a batch, or are about to be dropped. */
     @Override
     public long logStart() {
-        return Math.max(positions.logStart(), log.bounds().startOffset());
+        long stored = log.bounds().startOffset();
+        boolean isRestTiered = stored <= positions.tier().end();
+        return isRestTiered ? positions.logStart() : Math.max(positions.logStart(), stored);
+    }
+
+    @Override
+    public long committedLogStart() {
+        return positions.logStart();
+    }
+
+    @Override
+    public long localStart() {
+        return Math.max(log.bounds().startOffset(), Math.max(positions.tier().localStart(), positions.logStart()));
+    }
+
+    @Override
+    public TierList tier() {
+        return positions.tier();
+    }
+
+    /** See {@link CommittedPositions#localStartIndex}. */
+    long localStartIndex() {
+        return positions.localStartIndex();
     }
 
     /** {@inheritDoc} Never below the log start offset, which may pass an open transaction. */
@@ -314,7 +337,13 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         if (ofTransaction && batch.isControl()) {
             positions.markerAppended(index, batch, state.transactions());
         }
+        TierList tiered = state.tier();
         state.apply(batch);
+        if (!batch.takesOffsets()
+                && !tiered.equals(state.tier())
+                && positions.tierChanged(index, tiered, state.tier())) {
+            schedule.want();
+        }
         if ((ofTransaction || !batch.takesOffsets()) && !rebuilding) { // a mark of compaction may end transactions too
             positions.updateStableOffset(state.transactions());
         }

@@ -13,9 +13,11 @@ import java.util.function.Function;
  *
  * @param slice the bytes
  * @param onDamage gets the damage; returns the error for a client whose response has not begun
+ * @param from the offset from which the stored log was read
  * @param compactedAwayBelow {@link LogView#compactedAwayBelow} before the bytes were read
  */
-record WatchedSlice(LogSlice slice, Function<CorruptLogException, RequestException> onDamage, long compactedAwayBelow)
+record WatchedSlice(
+        LogSlice slice, Function<CorruptLogException, RequestException> onDamage, long from, long compactedAwayBelow)
         implements LogSlice {
     @Override
     public int size() {

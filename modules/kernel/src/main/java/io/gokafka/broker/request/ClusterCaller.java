@@ -16,14 +16,17 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.security.audit.ChangeKind;
+import io.gokafka.broker.text.RecoveryAdvice;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -37,6 +40,7 @@ public record ClusterCaller(KernelServices kernel) {
     private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final Duration COMMIT = Duration.ofSeconds(30);
     private static final Duration LEADER_WAIT = Duration.ofSeconds(2);
+    private static final Duration METADATA_LEADER_WAIT = Duration.ofSeconds(10);
 
     /** Handlers have timeouts of their own. */
     private static final Duration LOCAL_WAIT = Duration.ofMinutes(10);
@@ -77,6 +81,41 @@ public record ClusterCaller(KernelServices kernel) {
     /** Changes the metadata. For the metadata's leader. */
     public void change(Function<ClusterImage, List<ClusterRecord>> decision) throws InterruptedException {
         var _ = committed(kernel.metadata().change(decision));
+    }
+
+    /** The metadata with all committed changes. Throws {@code NOT_LEADER} unless this broker leads the metadata. */
+    public ClusterImage confirmedImage() throws InterruptedException {
+        AtomicReference<ClusterImage> confirmed = new AtomicReference<>(ClusterImage.EMPTY);
+        change(image -> {
+            confirmed.set(image);
+            return List.of();
+        });
+        return confirmed.get();
+    }
+
+    /** Does long work if this broker leads the metadata. Otherwise passes the request on to that leader, unless another broker has passed it on. */
+    public <R extends Response> R onLeader(Request<R> request, RequestContext client, Duration atMost, Attempt<R> work)
+            throws InterruptedException {
+        boolean passesOn = !kernel.leader().isBroker(client);
+        return retry(
+                passesOn ? METADATA_LEADER_WAIT : Duration.ZERO,
+                METADATA_LEADER_WAIT.dividedBy(100),
+                NOT_DONE,
+                waited -> {
+                    if (leads()) {
+                        return work.run(waited);
+                    }
+                    BrokerId leader = kernel.metadata()
+                            .leader()
+                            .filter(other -> passesOn && !other.equals(kernel.self()))
+                            .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, RecoveryAdvice.NO_LEADER));
+                    return kernel.peers()
+                            .askWhile(
+                                    () -> kernel.metadata().leader().equals(Optional.of(leader)),
+                                    leader,
+                                    request,
+                                    atMost);
+                });
     }
 
     /** Asks a broker, and waits for five seconds at most. */

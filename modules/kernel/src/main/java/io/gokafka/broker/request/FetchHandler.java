@@ -40,7 +40,47 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                 var _ = watched.await(request);
             }
         }
-        return read(request);
+        return readOrAwaitDownloads(request);
+    }
+
+    /**
+     * A partition that waits for tiered storage has no records in an answer that has something else to tell. Otherwise the fetch waits, and fails
+     * at last, because readers may take an empty answer for the end.
+     */
+    private Fetch.Result readOrAwaitDownloads(Fetch request) throws InterruptedException {
+        long deadline = System.nanoTime() + PartitionReader.LOAD_TIMEOUT.toNanos();
+        while (true) {
+            Downloads downloads = new Downloads(deadline - System.nanoTime() > 0);
+            Fetch.Result result = read(request, downloads);
+            if (!downloads.isAnyRunning
+                    || result.partitions().stream()
+                            .anyMatch(each ->
+                                    each.records().size() > 0 || each.failure().isPresent())) {
+                return result;
+            }
+            result.close();
+            try (WatchedPartitions watched = new WatchedPartitions(lookup, failures)) {
+                watched.awaitDownloads(request, deadline);
+            }
+        }
+    }
+
+    /** The downloads that one read of a fetch has met. */
+    private static final class Downloads {
+        private final boolean mayWait;
+        private boolean isAnyRunning;
+
+        Downloads(boolean mayWait) {
+            this.mayWait = mayWait;
+        }
+
+        boolean skips(PartitionReader reader, long offset, Isolation isolation) {
+            boolean isRunning = mayWait
+                    && reader.isTiered(offset)
+                    && reader.download(offset, isolation) == PartitionReader.Download.RUNNING;
+            isAnyRunning |= isRunning;
+            return isRunning;
+        }
     }
 
     private static void check(Fetch request) {
@@ -56,7 +96,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
         }
     }
 
-    private Fetch.Result read(Fetch request) {
+    private Fetch.Result read(Fetch request, Downloads downloads) {
         List<Fetch.PartitionResult> results =
                 new ArrayList<>(request.partitions().size());
         int left = Math.min(request.maxBytes(), MOST_BYTES);
@@ -66,7 +106,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
             // The first batch comes whatever its size, so that a reader always gets on; later partitions wait their
             // turn.
             int allowed = Math.min(wanted.maxBytes(), left);
-            Fetch.PartitionResult result = read(request, wanted, first || allowed > 0, allowed);
+            Fetch.PartitionResult result = read(request, wanted, first || allowed > 0, allowed, downloads);
             if (!first && result.records().size() > left) {
                 result.records().close();
                 result = withoutRecords(result);
@@ -80,14 +120,17 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
         return new Fetch.Result(results);
     }
 
-    private Fetch.PartitionResult read(Fetch request, Fetch.Partition wanted, boolean mayRead, int maxBytes) {
+    private Fetch.PartitionResult read(
+            Fetch request, Fetch.Partition wanted, boolean mayRead, int maxBytes, Downloads downloads) {
         try {
             ClusterImage.Topic topic = lookup.topicOf(wanted.topic(), wanted.partition());
             HostedPartition partition = lookup.hosted(topic, wanted.partition());
             failures.checkServes(partition.replica(), wanted, request.anyReplica());
             PartitionReader reader = partition.reader();
             long startOffset = reader.logStartOffset();
-            LogSlice slice = mayRead ? partition.fetch(wanted.offset(), maxBytes, request.isolation()) : LogSlice.EMPTY;
+            LogSlice slice = mayRead && !downloads.skips(reader, wanted.offset(), request.isolation())
+                    ? partition.fetch(wanted.offset(), maxBytes, request.isolation())
+                    : LogSlice.EMPTY;
             return new Fetch.PartitionResult(
                     wanted.topic(),
                     wanted.partition(),

@@ -36,6 +36,9 @@ final class WatchedPartitions implements FetchWatch {
     /** The partitions that are not known to be read to their end. */
     private final Set<TopicPartition> unread = new LinkedHashSet<>();
 
+    /** The unread partitions that wait for a download from tiered storage. */
+    private final Set<TopicPartition> loading = new HashSet<>();
+
     WatchedPartitions(TopicLookup lookup, Failures failures) {
         this.lookup = lookup;
         this.failures = failures;
@@ -45,6 +48,28 @@ final class WatchedPartitions implements FetchWatch {
     public Set<TopicPartition> await(Fetch changes) throws InterruptedException {
         Duration patience = changes.maxWait().compareTo(LONGEST_WAIT) < 0 ? changes.maxWait() : LONGEST_WAIT;
         long deadline = System.nanoTime() + patience.toNanos();
+        Set<TopicPartition> changed = want(changes);
+        long missing;
+        do {
+            wait.forEachChanged(unread::add);
+            changed.addAll(unread);
+            missing = missingBytes(
+                    changes, Math.min(changes.minBytes(), Math.min(changes.maxBytes(), FetchHandler.MOST_BYTES)));
+        } while (missing > 0 && wait.await(missing, deadline));
+        wait.forEachChanged(changed::add);
+        changed.removeAll(loading);
+        return changed;
+    }
+
+    /** Waits until a fetch would get a record or an error, or no download from tiered storage is running; up to a {@link System#nanoTime}. */
+    void awaitDownloads(Fetch request, long deadline) throws InterruptedException {
+        var _ = want(request);
+        do {
+            wait.forEachChanged(unread::add);
+        } while (missingBytes(request, 1) > 0 && !loading.isEmpty() && wait.await(1, deadline));
+    }
+
+    private Set<TopicPartition> want(Fetch changes) {
         Set<TopicPartition> changed = new HashSet<>();
         for (Fetch.Partition partition : changes.partitions()) {
             TopicPartition name = new TopicPartition(partition.topic(), partition.partition());
@@ -53,18 +78,12 @@ final class WatchedPartitions implements FetchWatch {
             wanted.merge(name, partition, (old, now) -> isFirst || now.offset() < old.offset() ? now : old);
             unread.add(name);
         }
-        long missing;
-        do {
-            wait.forEachChanged(unread::add);
-            changed.addAll(unread);
-            missing = missingBytes(changes);
-        } while (missing > 0 && wait.await(missing, deadline));
-        wait.forEachChanged(changed::add);
         return changed;
     }
 
-    private long missingBytes(Fetch request) {
-        long missing = Math.min(request.minBytes(), Math.min(request.maxBytes(), FetchHandler.MOST_BYTES));
+    private long missingBytes(Fetch request, int minBytes) {
+        long missing = minBytes;
+        loading.clear();
         for (Iterator<TopicPartition> each = unread.iterator(); each.hasNext(); ) {
             TopicPartition name = each.next();
             Fetch.Partition from = Objects.requireNonNull(wanted.get(name));
@@ -76,6 +95,12 @@ final class WatchedPartitions implements FetchWatch {
                     missing = 0;
                 } else if (from.offset() >= mark.highWatermark()) {
                     each.remove();
+                } else if (from.offset() < mark.end() && partition.reader().isTiered(from.offset())) {
+                    switch (partition.reader().download(from.offset(), request.isolation())) {
+                        case DONE -> missing = 0;
+                        case RUNNING -> loading.add(name);
+                        case FAILED -> {} // the error comes after the wait, or clients would ask again without a pause
+                    }
                 } else if (missing > 0) {
                     missing -= bytes(partition.reader(), from, request.isolation(), mark, missing);
                 }

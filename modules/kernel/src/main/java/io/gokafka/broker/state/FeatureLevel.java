@@ -68,7 +68,9 @@ public enum FeatureLevel {
      */
     STANDBY(13, Map.of()),
     /** The metadata has the state of backups and restores. */
-    BACKUPS(14, Map.of());
+    BACKUPS(14, Map.of()),
+    /** Topics may use tiered storage, and their logs and snapshots have lists of objects. */
+    TIERING(15, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

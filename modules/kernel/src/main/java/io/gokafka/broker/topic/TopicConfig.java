@@ -18,6 +18,7 @@ import java.util.Map;
  * @param compaction when it is compacted, if it is
  * @param compression how its batches are compressed
  * @param schemas whether its keys and values need a schema id
+ * @param tiering whether its old records go to the object store
  */
 public record TopicConfig(
         LogConfig log,
@@ -28,7 +29,8 @@ public record TopicConfig(
         Cleanup cleanup,
         Compaction compaction,
         TopicCompression compression,
-        SchemaDemands schemas) {
+        SchemaDemands schemas,
+        Tiering tiering) {
 
     /**
      * How long records are kept; whole segments are deleted.
@@ -145,7 +147,8 @@ public record TopicConfig(
                 Cleanup.DELETE,
                 Compaction.DEFAULT,
                 TopicCompression.DEFAULT,
-                SchemaDemands.NONE);
+                SchemaDemands.NONE,
+                Tiering.OFF);
     }
 
     /**
@@ -166,6 +169,11 @@ public record TopicConfig(
             throw invalid(
                     "topic setting '" + TopicSetting.DELIVERY_DELAY + "' counts from the time at which a record is"
                             + " appended: set message.timestamp.type=LogAppendTime as well, or remove the delay");
+        }
+        if (config.tiering().isOn() && config.cleanup().compacts()) {
+            throw invalid(
+                    "a compacted topic cannot use tiered storage, because compaction needs all records on the disk: set cleanup.policy=delete, or leave "
+                            + Tiering.ENABLE + " off");
         }
         return config;
     }
@@ -192,9 +200,21 @@ public record TopicConfig(
 
     /** The retention, with ages counted from the time at which a record is due. */
     public Retention effectiveRetention(long now) {
-        return retention.maxAgeMillis() == Retention.FOREVER
-                ? retention
-                : new Retention(plusDelay(retention.maxAgeMillis(), now), retention.maxBytes());
+        return plusDelay(retention, now);
+    }
+
+    /** The same of the records on the disks of a tiered topic. */
+    public Retention effectiveLocalRetention(long now) {
+        return plusDelay(
+                tiering.localWithin(
+                        cleanup.deletes() ? retention : new Retention(Retention.FOREVER, Retention.FOREVER)),
+                now);
+    }
+
+    private Retention plusDelay(Retention limits, long now) {
+        return limits.maxAgeMillis() == Retention.FOREVER
+                ? limits
+                : new Retention(plusDelay(limits.maxAgeMillis(), now), limits.maxBytes());
     }
 
     /** The settings of compaction, with lags counted from the time at which a record is due. */
@@ -253,45 +273,132 @@ public record TopicConfig(
 
     TopicConfig with(LogConfig newLog) {
         return new TopicConfig(
-                newLog, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, compression, schemas);
+                newLog,
+                maxBatchBytes,
+                minInSync,
+                retention,
+                timestamps,
+                cleanup,
+                compaction,
+                compression,
+                schemas,
+                tiering);
     }
 
     TopicConfig with(Retention newRetention) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, newRetention, timestamps, cleanup, compaction, compression, schemas);
+                log,
+                maxBatchBytes,
+                minInSync,
+                newRetention,
+                timestamps,
+                cleanup,
+                compaction,
+                compression,
+                schemas,
+                tiering);
     }
 
     TopicConfig with(Timestamps newTimestamps) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, newTimestamps, cleanup, compaction, compression, schemas);
+                log,
+                maxBatchBytes,
+                minInSync,
+                retention,
+                newTimestamps,
+                cleanup,
+                compaction,
+                compression,
+                schemas,
+                tiering);
     }
 
     TopicConfig withMaxBatchBytes(int bytes) {
-        return new TopicConfig(log, bytes, minInSync, retention, timestamps, cleanup, compaction, compression, schemas);
+        return new TopicConfig(
+                log, bytes, minInSync, retention, timestamps, cleanup, compaction, compression, schemas, tiering);
     }
 
     TopicConfig withMinInSync(int replicas) {
         return new TopicConfig(
-                log, maxBatchBytes, replicas, retention, timestamps, cleanup, compaction, compression, schemas);
+                log,
+                maxBatchBytes,
+                replicas,
+                retention,
+                timestamps,
+                cleanup,
+                compaction,
+                compression,
+                schemas,
+                tiering);
     }
 
     TopicConfig with(Cleanup newCleanup) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, timestamps, newCleanup, compaction, compression, schemas);
+                log,
+                maxBatchBytes,
+                minInSync,
+                retention,
+                timestamps,
+                newCleanup,
+                compaction,
+                compression,
+                schemas,
+                tiering);
     }
 
     TopicConfig with(Compaction newCompaction) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, newCompaction, compression, schemas);
+                log,
+                maxBatchBytes,
+                minInSync,
+                retention,
+                timestamps,
+                cleanup,
+                newCompaction,
+                compression,
+                schemas,
+                tiering);
     }
 
     TopicConfig with(TopicCompression newCompression) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, newCompression, schemas);
+                log,
+                maxBatchBytes,
+                minInSync,
+                retention,
+                timestamps,
+                cleanup,
+                compaction,
+                newCompression,
+                schemas,
+                tiering);
     }
 
     TopicConfig with(SchemaDemands demands) {
         return new TopicConfig(
-                log, maxBatchBytes, minInSync, retention, timestamps, cleanup, compaction, compression, demands);
+                log,
+                maxBatchBytes,
+                minInSync,
+                retention,
+                timestamps,
+                cleanup,
+                compaction,
+                compression,
+                demands,
+                tiering);
+    }
+
+    TopicConfig with(Tiering newTiering) {
+        return new TopicConfig(
+                log,
+                maxBatchBytes,
+                minInSync,
+                retention,
+                timestamps,
+                cleanup,
+                compaction,
+                compression,
+                schemas,
+                newTiering);
     }
 }

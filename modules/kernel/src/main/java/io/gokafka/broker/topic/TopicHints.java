@@ -22,8 +22,6 @@ final class TopicHints {
             replicas("follower.replication.throttled.replicas"),
             number("index.interval.bytes", 0, Integer.MAX_VALUE, "4096", "indexes are the storage's own."),
             replicas("leader.replication.throttled.replicas"),
-            number("local.retention.bytes", -2, Long.MAX_VALUE, "-2", "there is no remote storage."),
-            number("local.retention.ms", -2, Long.MAX_VALUE, "-2", "there is no remote storage."),
             flag("message.downconversion.enable", "true", "records have one format."),
             hint(
                     "message.format.version",
@@ -39,17 +37,8 @@ final class TopicHints {
                     MOST,
                     "message.timestamp.before.max.ms and message.timestamp.after.max.ms say it."),
             flag("preallocate", "false", "files get their space when they are written."),
-            number("remote.copy.lag.bytes", -1, Long.MAX_VALUE, "0", "there is no remote storage."),
-            number("remote.copy.lag.ms", -1, Long.MAX_VALUE, "0", "there is no remote storage."),
-            flag("remote.log.copy.disable", "false", "there is no remote storage."),
-            flag("remote.log.delete.on.disable", "false", "there is no remote storage."),
-            hint(
-                    "remote.storage.enable",
-                    DescribeConfig.Type.BOOLEAN,
-                    "false, as there is no remote storage",
-                    "false",
-                    "there is no remote storage.",
-                    Pattern.compile("false")),
+            number("remote.copy.lag.bytes", -1, Long.MAX_VALUE, "0", "records are uploaded within an hour."),
+            number("remote.copy.lag.ms", -1, Long.MAX_VALUE, "0", "records are uploaded within an hour."),
             number("segment.index.bytes", 4, Integer.MAX_VALUE, "10485760", "indexes are the storage's own."),
             number(
                     "segment.jitter.ms",

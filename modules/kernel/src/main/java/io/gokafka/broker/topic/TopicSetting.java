@@ -70,6 +70,7 @@ public record TopicSetting(
                                 TopicSettings.EFFECTIVE.stream()
                                         .map(TopicSetting::name)
                                         .toList())
+                        + ", local.retention.{bytes,ms}, remote.storage.enable, remote.log.{copy.disable,delete.on.disable}"
                         + ", confluent.{key,value}.schema.validation, confluent.{key,value}.subject.name.strategy,"
                         + " and those that only tune Apache Kafka"));
     }

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -172,8 +174,43 @@ final class TopicSettings {
                             c -> c.compression().maxRecordBytes(),
                             (c, bytes) -> c.with(c.compression().withMaxRecordBytes((int) bytes))));
 
+    /** Earlier versions keep these settings without an effect. Links do not copy them, because each cluster has a store of its own. */
+    private static final List<TopicSetting> OF_TIERING = List.of(
+            size(
+                            "local.retention.bytes",
+                            DescribeConfig.Type.LONG,
+                            Tiering.AS_RETENTION,
+                            Long.MAX_VALUE,
+                            "With tiered storage, uploaded segments leave the disks while the others have so many bytes; -1 for no limit, -2 for retention.bytes.")
+                    .of(
+                            c -> c.tiering().local().maxBytes(),
+                            (c, bytes) -> c.with(c.tiering().withLocalBytes(bytes))),
+            time(
+                            "local.retention.ms",
+                            Tiering.AS_RETENTION,
+                            "With tiered storage, an uploaded segment leaves the disks when its newest record is older than this; -1 for no limit, -2 for retention.ms.")
+                    .of(
+                            c -> c.tiering().local().maxAgeMillis(),
+                            (c, millis) -> c.with(c.tiering().withLocalMillis(millis))),
+            flag(
+                    Tiering.COPY_DISABLE,
+                    "Whether a tiered topic stops its uploads. The uploaded records stay readable.",
+                    Tiering::isCopyDisabled,
+                    Tiering::withCopyDisabled),
+            flag(
+                    Tiering.DELETE_ON_DISABLE,
+                    "Whether tiered storage may be switched off, which deletes the records that have left the disks.",
+                    Tiering::deletesOnDisable,
+                    Tiering::withDeleteOnDisable),
+            flag(
+                    Tiering.ENABLE,
+                    "Whether records are uploaded to the brokers' object-store, so that old records may leave the disks.",
+                    Tiering::isOn,
+                    Tiering::withOn));
+
     /** With those for schemas, and those that have no effect; by name. */
-    static final List<TopicSetting> ALL = Stream.of(EFFECTIVE, OF_COMPRESSION, SchemaSettings.ALL, TopicHints.ALL)
+    static final List<TopicSetting> ALL = Stream.of(
+                    EFFECTIVE, OF_COMPRESSION, OF_TIERING, SchemaSettings.ALL, TopicHints.ALL)
             .flatMap(List::stream)
             .sorted(Comparator.comparing(TopicSetting::name))
             .toList();
@@ -290,6 +327,22 @@ final class TopicSettings {
                 .of(
                         c -> c.compression().levelOf(compression),
                         (c, level) -> c.with(c.compression().withLevel(compression, (int) level)));
+    }
+
+    private static TopicSetting flag(
+            String name, String documentation, Predicate<Tiering> value, BiFunction<Tiering, Boolean, Tiering> change) {
+        return new TopicSetting(
+                name,
+                DescribeConfig.Type.BOOLEAN,
+                "true, false",
+                documentation,
+                config -> Boolean.toString(value.test(config.tiering())),
+                (config, text) -> {
+                    if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+                        throw new IllegalArgumentException("it is neither of the two");
+                    }
+                    return config.with(change.apply(config.tiering(), Boolean.parseBoolean(text)));
+                });
     }
 
     /** What tools set that name all of Apache Kafka's settings, and is so in any case. */

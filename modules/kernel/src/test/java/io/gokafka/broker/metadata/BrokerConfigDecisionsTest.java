@@ -57,7 +57,8 @@ final class BrokerConfigDecisionsTest {
                         state,
                         new AlterTopicConfig("t", set("min.compaction.lag.ms", "51"), false, false),
                         TopicConfig.Retention.DEFAULT,
-                        0));
+                        0,
+                        false));
     }
 
     @Test

@@ -42,7 +42,11 @@ final class ConfigDecisionsTest {
 
     private Decision<?> decide(boolean replace, Change... changes) {
         return ConfigDecisions.alter(
-                state, new AlterTopicConfig("t", List.of(changes), replace, false), TopicConfig.Retention.DEFAULT, 0);
+                state,
+                new AlterTopicConfig("t", List.of(changes), replace, false),
+                TopicConfig.Retention.DEFAULT,
+                0,
+                false);
     }
 
     private Map<String, String> after(boolean replace, Change... changes) {
@@ -140,7 +144,8 @@ final class ConfigDecisionsTest {
                     topic.getValue(),
                     assertThrows(
                                     RequestException.class,
-                                    () -> ConfigDecisions.alter(state, request, TopicConfig.Retention.DEFAULT, 0))
+                                    () -> ConfigDecisions.alter(
+                                            state, request, TopicConfig.Retention.DEFAULT, 0, false))
                             .code());
         }
     }
@@ -148,7 +153,7 @@ final class ConfigDecisionsTest {
     @Test
     void aChangeThatIsOnlyValidatedOrChangesNothingIsNotMade() {
         AlterTopicConfig check = new AlterTopicConfig("t", List.of(set("retention.ms", "9")), false, true);
-        assertTrue(ConfigDecisions.alter(state, check, TopicConfig.Retention.DEFAULT, 0)
+        assertTrue(ConfigDecisions.alter(state, check, TopicConfig.Retention.DEFAULT, 0, false)
                 .records()
                 .isEmpty());
         assertTrue(decide(false, set("retention.ms", "5000")).records().isEmpty());

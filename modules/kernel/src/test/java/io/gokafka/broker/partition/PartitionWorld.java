@@ -16,6 +16,7 @@ import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.tier.TieredReads;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.storage.Batches;
@@ -99,7 +100,8 @@ final class PartitionWorld implements AutoCloseable {
                 transactions,
                 tables,
                 new UnsavedBytes(),
-                schemas);
+                schemas,
+                TieredReads.NONE);
         this.disk = disk;
         this.leads = leads;
         this.storage = disk.get();

@@ -42,8 +42,9 @@ final class LogInMemory {
 
     private synchronized long offset(ListOffsets.Query query) {
         return switch (query) {
-            case ListOffsets.Query.Earliest() -> 0;
+            case ListOffsets.Query.Earliest _, ListOffsets.Query.EarliestLocal _ -> 0;
             case ListOffsets.Query.Latest() -> end;
+            case ListOffsets.Query.LatestTiered _, ListOffsets.Query.EarliestPendingUpload _ -> -1;
             case ListOffsets.Query.MaxTimestamp() -> end - 1;
             case ListOffsets.Query.AtTime(long time) -> time;
         };

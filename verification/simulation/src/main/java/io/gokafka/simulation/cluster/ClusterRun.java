@@ -49,11 +49,7 @@ public final class ClusterRun extends BrokersRun {
         workload.applications().forEach(Application::beCareful);
         Supplier<Optional<String>> unserved = workload.unservedFromNow();
         await(() -> unserved.get().map(names -> "service does not return for " + names));
-        workload.applications().forEach(Application::stop);
-        await(() -> workload.applications().stream()
-                .filter(each -> !each.hasEnded())
-                .findFirst()
-                .map(each -> each + " does not get its answers"));
+        workload.stop();
         BalanceChecks balance = new BalanceChecks(cluster, operator);
         await(balance::pins);
         await(balance::unrest);

@@ -239,6 +239,10 @@ final class Faults {
         EventLoop.current().timerSlack(Duration.ZERO);
     }
 
+    void awaitEnd() throws InterruptedException {
+        BrokersRun.await(() -> areOver() ? Optional.empty() : Optional.of("a fault does not end"));
+    }
+
     /** An operator makes one such change at a time. */
     private void changeMembers(SimulatedProcess.Task change) throws InterruptedException {
         if (!changesMembers) {

@@ -145,7 +145,12 @@ final class Operator {
 
     /** Asks any broker once. Throws {@link RequestException} when the request fails. */
     <R extends Response> R ask(Request<R> request) throws InterruptedException {
-        HostPort address = cluster.any(cluster.machines(Machine.Duty.MEMBER)).address(Machine.NATIVE_PORT);
+        return ask(cluster.any(cluster.machines(Machine.Duty.MEMBER)), request);
+    }
+
+    /** Asks one broker once. */
+    <R extends Response> R ask(Machine machine, Request<R> request) throws InterruptedException {
+        HostPort address = machine.address(Machine.NATIVE_PORT);
         try {
             return calls.broker(address)
                     .submit(request, new RequestContext("operator", "127.0.0.1:1"))
@@ -155,6 +160,33 @@ final class Operator {
         } catch (TimeoutException e) {
             throw new RequestException(ErrorCode.TIMEOUT, address + " does not answer");
         }
+    }
+
+    /** Asks until the cluster answers. */
+    <R extends Response> R answer(Request<R> request) throws InterruptedException {
+        List<R> answers = new ArrayList<>();
+        BrokersRun.await(() -> {
+            try {
+                answers.add(ask(request));
+                return Optional.empty();
+            } catch (RequestException e) {
+                return Optional.of(request + " is refused: " + e.getMessage());
+            }
+        });
+        return answers.getFirst();
+    }
+
+    /** Asks the leader of a partition once, as any broker knows that leader. */
+    <R extends Response> R askLeader(String topic, int partition, Request<R> request) throws InterruptedException {
+        Optional<BrokerId> leader = ask(new Metadata(List.of(topic), false, false)).topics().stream()
+                .findFirst()
+                .flatMap(found -> found.partitions().get(partition).leader());
+        return ask(
+                cluster.machines().stream()
+                        .filter(machine -> leader.equals(Optional.of(machine.id())))
+                        .findFirst()
+                        .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, topic + " has no leader")),
+                request);
     }
 
     /** Asks brokers until one does not say that another is the coordinator. */

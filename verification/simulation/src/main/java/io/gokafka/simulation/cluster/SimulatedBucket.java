@@ -6,6 +6,7 @@ import io.gokafka.simulation.world.Scheduler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,6 +25,11 @@ final class SimulatedBucket implements ObjectStore {
 
     void faultsPerMille(int now) {
         faultsPerMille = now;
+    }
+
+    /** The keys below a prefix, without a fault. */
+    List<String> keys(String prefix) {
+        return List.copyOf(objects.subMap(prefix, prefix + '~').keySet());
     }
 
     private boolean fails() {

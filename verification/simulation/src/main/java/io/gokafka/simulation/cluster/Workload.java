@@ -83,14 +83,28 @@ final class Workload {
 
     /** Creates the topics, and starts the applications. The keys are unique, so compaction must keep each committed record. */
     void start(Operator operator) throws InterruptedException {
-        operator.createTopic("events", EVENTS.size(), Map.of("retention.ms", "-1"));
+        start(operator, Map.of("retention.ms", "-1"));
+    }
+
+    /** The same with the settings of the topics that are not compacted. */
+    void start(Operator operator, Map<String, String> settings) throws InterruptedException {
+        operator.createTopic("events", EVENTS.size(), settings);
         operator.createTopic(
                 "ledger",
                 LEDGER.size(),
                 cluster.scenario().isCompacted()
                         ? Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.1")
-                        : Map.of("retention.ms", "-1"));
+                        : settings);
         applications().forEach(application -> application.start(LONGEST_PAUSE));
+    }
+
+    /** Ends the applications after their running requests. */
+    void stop() throws InterruptedException {
+        applications().forEach(Application::stop);
+        BrokersRun.await(() -> applications().stream()
+                .filter(each -> !each.hasEnded())
+                .findFirst()
+                .map(each -> each + " does not get its answers"));
     }
 
     List<Application> applications() {

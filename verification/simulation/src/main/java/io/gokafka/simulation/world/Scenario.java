@@ -2,6 +2,7 @@ package io.gokafka.simulation.world;
 
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.topic.SchemaDemands;
+import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.topic.TopicCompression;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.raft.RaftSettings;
@@ -99,7 +100,8 @@ public record Scenario(
                 TopicConfig.Cleanup.DELETE,
                 TopicConfig.Compaction.DEFAULT,
                 TopicCompression.DEFAULT,
-                SchemaDemands.NONE);
+                SchemaDemands.NONE,
+                Tiering.OFF);
     }
 
     /** Whether a kind of trouble may happen. */

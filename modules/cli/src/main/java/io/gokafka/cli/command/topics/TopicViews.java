@@ -1,9 +1,11 @@
 package io.gokafka.cli.command.topics;
 
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.SettingViews;
+import io.gokafka.cli.command.tiering.TieringViews;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.util.List;
@@ -34,12 +36,14 @@ public final class TopicViews {
      * @param offsets those of its partitions, in their order
      * @param settings all its settings
      * @param moves where its partitions are on the way to, by partition
+     * @param tiering without partitions unless the topic is tiered
      */
     record Whole(
             Metadata.Topic topic,
             List<Offsets> offsets,
             List<DescribeConfig.Entry> settings,
-            Map<Integer, Reassignment> moves) {
+            Map<Integer, Reassignment> moves,
+            DescribeTiering.Result tiering) {
         /** Who is on the way in and out of a partition, as {@code +node3 -node1}. */
         String moving(int partition) {
             Reassignment move = moves.get(partition);
@@ -118,7 +122,11 @@ public final class TopicViews {
             offset(json, "endOffset", known.end());
             json.endObject();
         });
-        json.endArray().endObject();
+        json.endArray();
+        if (!whole.tiering().partitions().isEmpty()) {
+            TieringViews.json(json.name("tiering"), whole.tiering().partitions());
+        }
+        json.endObject();
     }
 
     private static JsonWriter begin(JsonWriter json, Metadata.Topic topic) {

@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.topics;
 
 import io.gokafka.api.Racks;
+import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
@@ -9,6 +10,7 @@ import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.command.shared.SettingViews;
+import io.gokafka.cli.command.tiering.TieringViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
@@ -30,11 +32,24 @@ public final class TopicsDescribeCommand extends ClientCommand {
             List<TopicViews.Offsets> offsets = PartitionOffsets.of(
                     client.topics(), topic, connection.timeout().orElse(FOR_OFFSETS));
             TopicViews.Whole whole = new TopicViews.Whole(
-                    topic, offsets, ifAllowed(() -> client.topics().settings(name)), moves(invocation, client, name));
+                    topic,
+                    offsets,
+                    ifAllowed(() -> client.topics().settings(name)),
+                    moves(invocation, client, name),
+                    tiering(client, topic));
             if (!output.isJson()) {
                 invocation.out().text(heading(whole));
             }
             output.show(invocation.out(), () -> TopicViews.partitions(whole), json -> TopicViews.json(json, whole));
+            if (!output.isJson() && !whole.tiering().partitions().isEmpty()) {
+                invocation.out().text("\nTiered storage:\n");
+                output.show(
+                        invocation.out(),
+                        () -> TieringViews.table(whole.tiering().partitions()),
+                        _ -> {});
+            }
+            invocation.out().flush();
+            TieringViews.warnings(whole.tiering()).forEach(invocation.err()::println);
             warnOfRacks(invocation, topic, new Racks(client.brokers().list()));
             if (topic.lowestFactor() > 0) {
                 invocation
@@ -45,6 +60,15 @@ public final class TopicsDescribeCommand extends ClientCommand {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** Brokers of earlier versions do not know the request, and have no tiered topic. */
+    private static DescribeTiering.Result tiering(GokafkaClient client, Metadata.Topic topic) {
+        return Boolean.parseBoolean(topic.configs()
+                        .getOrDefault("remote.storage.enable", "")
+                        .strip())
+                ? client.tiering().describe(topic.name())
+                : new DescribeTiering.Result(List.of(), List.of());
     }
 
     /** Only the metadata's leader lists moves, and operators need the rest of the description most during an outage. */
@@ -63,7 +87,6 @@ public final class TopicsDescribeCommand extends ClientCommand {
     }
 
     private static void warnOfRacks(Invocation invocation, Metadata.Topic topic, Racks racks) {
-        invocation.out().flush();
         topic.partitions()
                 .forEach(each -> racks.problem(each.replicas())
                         .ifPresent(problem -> invocation

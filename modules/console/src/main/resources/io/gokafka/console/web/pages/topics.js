@@ -1,7 +1,7 @@
 // The list of topics, and one topic with its tabs.
 import { html } from '../lib.js';
 import { call, path, useApi } from '../api.js';
-import { byteRate, bytes, count, pairs, plural } from '../format.js';
+import { byteRate, bytes, count, pairs, plural, sentence, span } from '../format.js';
 import { Change, Field } from '../forms.js';
 import { List } from '../table.js';
 import { Badge, Links, Loaded, Title } from '../ui.js';
@@ -55,6 +55,7 @@ export function Topic({ name, tab = 'messages' }) {
   const tabs = topic => new Map([
     ['Messages', html`<${Messages} topic=${topic} />`],
     ['Partitions', html`<div class="row"><${Grow} at=${at} topic=${topic} /></div><${Partitions} from="${at}/partitions" />`],
+    ...(topic.tiered ? [['Tiering', html`<${Tiering} from="${at}/tiering" />`]] : []),
     ['Groups', html`<${GroupList} query=${{ topic: name }} empty="No group has committed an offset of this topic." />`],
     ['Schemas', html`<${SubjectList} query=${{ topic: name }} empty="No subject is named after this topic, as ${name}-value would be." />`],
     ['Settings', html`<${Settings} at=${at} />`],
@@ -69,9 +70,21 @@ export function Topic({ name, tab = 'messages' }) {
 }
 
 const summary = topic => [
-  plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'), plural(topic.records, 'record'), bytes(topic.bytes),
+  plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'), plural(topic.records, 'record'),
+  bytes(topic.bytes) + (topic.tiered ? ' on disk' : ''),
   `${byteRate(topic.rates.bytesIn)} in`, `${byteRate(topic.rates.bytesOut)} out`,
 ].map(fact => fact.replace(/ (?=[kMGTP]?B)/, '\u00a0')).join(' · ');
+
+const Tiering = ({ from }) => html`
+  <${List} label="Tiered partitions" from=${from} empty="No leader of this topic answers." columns=${[
+    ['Partition', each => html`${each.partition} ${each.problem && html`<p class="notice bad">${sentence(each.problem)}</p>`}`],
+    ['First local offset', each => count(each.localStartOffset), 'right'],
+    ['Tiered end offset', each => count(each.tieredEndOffset), 'right'],
+    ['On disk', each => bytes(each.localBytes), 'right'],
+    ['In the store', each => bytes(each.remoteBytes), 'right'],
+    ['Not uploaded', each => bytes(each.pendingBytes), 'right'],
+    ['Upload lag', each => span(each.lagMillis / 1000), 'right'],
+  ]} />`;
 
 function Delete({ at, name }) {
   const remove = async ({ typed }) => {

@@ -14,6 +14,7 @@ import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CheckSchema;
 import io.gokafka.api.request.CheckShareGroup;
+import io.gokafka.api.request.CheckTieringOff;
 import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
@@ -31,12 +32,14 @@ import io.gokafka.api.request.ExportPartition;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindObject;
+import io.gokafka.api.request.FindUnlistedObjects;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinCluster;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListBackups;
+import io.gokafka.api.request.ListTieredObjects;
 import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.MoveReplicas;
@@ -54,6 +57,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.ResumeRetention;
+import io.gokafka.api.request.ResumeTierDeletion;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncLinkSchemas;
@@ -122,7 +126,9 @@ final class CallRules {
             RestoreBackup.class,
             CancelRestore.class,
             ResumeRetention.class,
-            ExportPartition.class);
+            ExportPartition.class,
+            CheckTieringOff.class,
+            ResumeTierDeletion.class);
 
     private CallRules() {}
 
@@ -157,6 +163,9 @@ final class CallRules {
                 || request instanceof VerifyBackup
                 || request instanceof RestoreBackup
                 || request instanceof UploadLog
+                || request instanceof ListTieredObjects
+                || request instanceof FindUnlistedObjects
+                || request instanceof ResumeTierDeletion
                 || request instanceof FindObject) {
             return usual.multipliedBy(60); // the broker waits for the object store
         }

@@ -13,6 +13,9 @@ public final class Edges {
             case EDGE_EARLIEST -> new ListOffsets.Query.Earliest();
             case EDGE_LATEST -> new ListOffsets.Query.Latest();
             case EDGE_MAX_TIMESTAMP -> new ListOffsets.Query.MaxTimestamp();
+            case EDGE_EARLIEST_LOCAL -> new ListOffsets.Query.EarliestLocal();
+            case EDGE_LATEST_TIERED -> new ListOffsets.Query.LatestTiered();
+            case EDGE_EARLIEST_PENDING_UPLOAD -> new ListOffsets.Query.EarliestPendingUpload();
             case EDGE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException(
                         "edge is not set: allowed are EDGE_EARLIEST, EDGE_LATEST and EDGE_MAX_TIMESTAMP");

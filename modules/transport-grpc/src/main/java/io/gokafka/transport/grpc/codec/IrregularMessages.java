@@ -29,6 +29,9 @@ final class IrregularMessages {
             case ListOffsets.Query.Earliest() -> message.setEdge(Edge.EDGE_EARLIEST);
             case ListOffsets.Query.Latest() -> message.setEdge(Edge.EDGE_LATEST);
             case ListOffsets.Query.MaxTimestamp() -> message.setEdge(Edge.EDGE_MAX_TIMESTAMP);
+            case ListOffsets.Query.EarliestLocal() -> message.setEdge(Edge.EDGE_EARLIEST_LOCAL);
+            case ListOffsets.Query.LatestTiered() -> message.setEdge(Edge.EDGE_LATEST_TIERED);
+            case ListOffsets.Query.EarliestPendingUpload() -> message.setEdge(Edge.EDGE_EARLIEST_PENDING_UPLOAD);
             case ListOffsets.Query.AtTime(long timestamp) -> message.setTimestampMs(timestamp);
         }
         Terms.present(request.term()).ifPresent(message::setTerm);

@@ -20,6 +20,7 @@ import io.gokafka.transport.grpc.proto.MonitoringGrpc;
 import io.gokafka.transport.grpc.proto.QueuesGrpc;
 import io.gokafka.transport.grpc.proto.SchemasGrpc;
 import io.gokafka.transport.grpc.proto.SecurityGrpc;
+import io.gokafka.transport.grpc.proto.TieringGrpc;
 import io.gokafka.transport.grpc.proto.TopicsGrpc;
 import io.gokafka.transport.grpc.proto.TransactionsGrpc;
 import io.grpc.MethodDescriptor;
@@ -48,6 +49,7 @@ public final class Mappings {
 
     static final List<ServiceDescriptor> SERVICES = List.of(
             BackupsGrpc.getServiceDescriptor(),
+            TieringGrpc.getServiceDescriptor(),
             BalanceGrpc.getServiceDescriptor(),
             ClusterGrpc.getServiceDescriptor(),
             GroupsGrpc.getServiceDescriptor(),

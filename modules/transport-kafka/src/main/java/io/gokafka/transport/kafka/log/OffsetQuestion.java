@@ -5,16 +5,20 @@ import io.gokafka.api.request.ListOffsets.Query;
 
 /** What a timestamp in a ListOffsets request means. */
 enum OffsetQuestion {
-    /** The first offset; also of local storage, which is all there is. */
+    /** The first offset. */
     EARLIEST,
+    /** The first offset on the broker's disk. */
+    EARLIEST_LOCAL,
     /** The one after the last record that may be read. */
     LATEST,
     /** That of the record with the highest timestamp. */
     MAX_TIMESTAMP,
     /** That of the first record of a time or later. */
     AT_TIME,
-    /** One of tiered storage, which there is none of: asked to see whether this broker may answer, but there is no offset. */
-    TIERED,
+    /** The last offset in tiered storage. */
+    LATEST_TIERED,
+    /** The first offset that tiered storage lacks. */
+    EARLIEST_PENDING_UPLOAD,
     /** Not in this version of the API. */
     UNSUPPORTED;
 
@@ -27,9 +31,11 @@ enum OffsetQuestion {
         }
         return switch ((int) timestamp) {
             case -1 -> LATEST;
-            case -2, -4 -> EARLIEST;
+            case -2 -> EARLIEST;
             case -3 -> MAX_TIMESTAMP;
-            default -> TIERED;
+            case -4 -> EARLIEST_LOCAL;
+            case -5 -> LATEST_TIERED;
+            default -> EARLIEST_PENDING_UPLOAD;
         };
     }
 
@@ -46,7 +52,10 @@ enum OffsetQuestion {
     Query query(long timestamp) {
         return switch (this) {
             case EARLIEST -> new Query.Earliest();
-            case LATEST, TIERED, UNSUPPORTED -> new Query.Latest();
+            case EARLIEST_LOCAL -> new Query.EarliestLocal();
+            case LATEST_TIERED -> new Query.LatestTiered();
+            case EARLIEST_PENDING_UPLOAD -> new Query.EarliestPendingUpload();
+            case LATEST, UNSUPPORTED -> new Query.Latest();
             case MAX_TIMESTAMP -> new Query.MaxTimestamp();
             case AT_TIME -> new Query.AtTime(timestamp);
         };
@@ -55,9 +64,10 @@ enum OffsetQuestion {
     /** Whether there is a record as asked for: the broker names the end of the log when there is none, Kafka nothing. */
     boolean hasAnswer(ListOffsets.Result result) {
         return switch (this) {
-            case EARLIEST, LATEST -> true;
+            case EARLIEST, EARLIEST_LOCAL, LATEST -> true;
             case MAX_TIMESTAMP, AT_TIME -> result.timestamp() >= 0;
-            case TIERED, UNSUPPORTED -> false;
+            case LATEST_TIERED, EARLIEST_PENDING_UPLOAD -> result.offset() >= 0;
+            case UNSUPPORTED -> false;
         };
     }
 }

@@ -52,8 +52,10 @@ class OffsetApisTest {
 
     private static ListOffsets.Result found(ListOffsets question) {
         return switch (question.query()) {
-            case ListOffsets.Query.Earliest() -> new ListOffsets.Result(3, -1, 1);
+            case ListOffsets.Query.Earliest _, ListOffsets.Query.EarliestLocal _ -> new ListOffsets.Result(3, -1, 1);
             case ListOffsets.Query.Latest() -> new ListOffsets.Result(9, -1, 4);
+            case ListOffsets.Query.LatestTiered _, ListOffsets.Query.EarliestPendingUpload _ ->
+                new ListOffsets.Result(-1, -1);
             case ListOffsets.Query.MaxTimestamp() -> new ListOffsets.Result(7, 700, 4);
             case ListOffsets.Query.AtTime(long time) ->
                 time <= 700 ? new ListOffsets.Result(5, time, 2) : new ListOffsets.Result(9, -1);

@@ -56,7 +56,7 @@ final class SmallLog {
 
     synchronized ListOffsets.Result find(ListOffsets.Query query) {
         return switch (query) {
-            case ListOffsets.Query.Earliest() -> new ListOffsets.Result(0, -1, term);
+            case ListOffsets.Query.Earliest _, ListOffsets.Query.EarliestLocal _ -> new ListOffsets.Result(0, -1, term);
             case ListOffsets.Query.Latest() -> new ListOffsets.Result(end(), -1, term);
             case ListOffsets.Query.AtTime(long time) ->
                 batches.stream()
@@ -64,6 +64,8 @@ final class SmallLog {
                         .findFirst()
                         .map(batch -> new ListOffsets.Result(batch.baseOffset(), batch.baseTimestamp(), term))
                         .orElseGet(this::nothing);
+            case ListOffsets.Query.LatestTiered _, ListOffsets.Query.EarliestPendingUpload _ ->
+                new ListOffsets.Result(-1, -1);
             case ListOffsets.Query.MaxTimestamp() ->
                 batches.stream()
                         .max(Comparator.comparingLong(RecordBatch::maxTimestamp))

@@ -8,6 +8,7 @@ import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ExportPartition;
 import io.gokafka.api.request.FindObject;
 import io.gokafka.api.request.ListBackups;
+import io.gokafka.api.request.ListTieredObjects;
 import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.request.ResumeRetention;
@@ -51,6 +52,7 @@ final class BackupRules {
         rules.add(ExportPartition.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(PinLogs.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(UploadLog.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(ListTieredObjects.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(FindObject.class, (r, who) -> who.mustBeBroker().ask(r));
         rules.add(DescribeRestoredLogs.class, (r, who) -> who.mustBeBroker().ask(r));
     }

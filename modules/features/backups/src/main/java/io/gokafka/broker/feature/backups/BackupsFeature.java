@@ -11,6 +11,7 @@ import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.backups.store.Limits;
 import io.gokafka.broker.feature.contract.BackupsReport;
+import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.transfer.FeatureState;
@@ -62,6 +63,7 @@ public final class BackupsFeature implements BrokerFeature {
 
         BackupReports reports = new BackupReports(cluster::image, schedule, clock);
         context.provide(BackupsReport.class, reports);
+        context.provide(SharedStore.class, new OwnStore(parts, workers.backups()));
         context.addMetrics((out, _) -> reports.writeTo(out));
         new ClientRequests(parts, settings, workers, reports).addTo(context.requests());
         new BrokerRequests(parts, workers).addTo(context.requests());

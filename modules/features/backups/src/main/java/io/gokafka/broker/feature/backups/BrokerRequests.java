@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeRestoredLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportPartition;
 import io.gokafka.api.request.FindObject;
+import io.gokafka.api.request.ListTieredObjects;
 import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.UploadLog;
@@ -28,6 +29,8 @@ record BrokerRequests(BackupParts parts, BackupWorkers workers) {
                 FindObject.class,
                 (request, _) -> withStore(() -> new FindObject.Result(
                         parts.archives().of(request.store()).has(request.key()))));
+        router.addBlocking(
+                ListTieredObjects.class, (request, _) -> workers.pins().tiered(request));
         router.addBlocking(ExportPartition.class, (request, _) -> export(request));
         router.addBlocking(
                 DescribeRestoredLogs.class, (request, _) -> workers.logs().describe(request));

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.backups;
 
-import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.CancelRestore;
 import io.gokafka.api.request.CreateBackup;
@@ -29,17 +28,13 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
-import io.gokafka.broker.text.RecoveryAdvice;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Answers the clients' requests about backups. Safe for use by several threads. */
 record ClientRequests(BackupParts parts, BackupSettings settings, BackupWorkers workers, BackupReports reports) {
-    private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
-    private static final Duration LEADER_PAUSE = Duration.ofMillis(100);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_TOPICS = 3_000;
 
@@ -162,18 +157,7 @@ record ClientRequests(BackupParts parts, BackupSettings settings, BackupWorkers 
         KernelServices kernel = cluster().kernel();
         var _ = kernel.metadata().await(image -> image.level().includes(FeatureLevel.BACKUPS), Duration.ofSeconds(3));
         cluster().image().level().require(FeatureLevel.BACKUPS, "backups");
-        boolean passesOn = !kernel.leader().isBroker(client);
-        return ClusterCaller.retry(passesOn ? LEADER_WAIT : Duration.ZERO, LEADER_PAUSE, ClusterCaller.NOT_DONE, _ -> {
-            if (cluster().leads()) {
-                return withStore(work);
-            }
-            BrokerId leader = kernel.metadata()
-                    .leader()
-                    .filter(other -> passesOn && !other.equals(kernel.self()))
-                    .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, RecoveryAdvice.NO_LEADER));
-            return kernel.peers()
-                    .askWhile(() -> kernel.metadata().leader().equals(Optional.of(leader)), leader, request, timeout);
-        });
+        return cluster().onLeader(request, client, timeout, _ -> withStore(work));
     }
 
     /** The plugin has tried again already, so a client should not. */

@@ -22,6 +22,7 @@ import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.QueueUsage;
+import io.gokafka.broker.feature.contract.TieringReport;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.SchemaCache;
 import io.gokafka.broker.feature.management.console.Site;
@@ -134,6 +135,7 @@ public final class ManagementFeature implements BrokerFeature {
                             context.find(BalanceReport.class).orElse(Optional::empty),
                             context.find(LinksReport.class).orElse(List::of),
                             context.find(BackupsReport.class).orElse(Optional::empty),
+                            context.find(TieringReport.class).orElse(List::of),
                             context.find(QueueUsage.class).orElse(List::of),
                             clock),
                     meters.isOn());

@@ -49,7 +49,7 @@ final class DeadRecords {
         if (offset >= readUpTo && offset >= reader.logStartOffset()) {
             read.clear();
             // One batch at a time, which bounds what decompression can make.
-            try (StoredBatches stored = reader.find(offset, 1, Isolation.READ_DELAYED);
+            try (StoredBatches stored = reader.awaitAndFind(offset, 1, Isolation.READ_DELAYED);
                     LoadedBatches loaded = stored.load(memory)) {
                 for (RecordBatch batch : loaded.batches()) {
                     if (batch.lastOffset() >= offset) {

@@ -225,6 +225,9 @@ final class QueueMeter {
     private long timestamp(PartitionReader reader, long offset, Isolation isolation) {
         long from = offset;
         for (int i = 0; i < MOST_READS && from < reader.end(isolation); i++) {
+            if (reader.isTiered(from)) {
+                return reader.timestampNear(from); // figures start no download
+            }
             try (StoredBatches stored = reader.find(from, 1, isolation);
                     LoadedBatches loaded = stored.load(services.reads())) {
                 for (RecordBatch batch : loaded.batches()) {

@@ -179,8 +179,9 @@ final class ShareQueue {
                     && from < hosted.reader().logStartOffset()) {
                 return true; // deleted meanwhile
             }
-            if (e.code() == ErrorCode.OVERLOADED) {
-                return false; // no memory now: the member gets what it has, and asks again
+            if (e.code() == ErrorCode.OVERLOADED || (e.code() == ErrorCode.STORAGE_ERROR && !delivery.isEmpty())) {
+                return false; // no memory now, or no records from tiered storage: the member gets what it has, and asks
+                // again
             }
             throw e;
         }

@@ -16,6 +16,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the backups that are due while this broker leads the metadata, one at a time, and cleans up after each.
  *
- * <p>Threading: one worker calls {@link #pass}; {@link #running} is for any thread.
+ * <p>Threading: one worker calls {@link #pass}; the other methods are for any thread.
  */
 public final class BackupJob {
     private static final System.Logger LOG = System.getLogger(BackupJob.class.getName());
@@ -32,6 +33,11 @@ public final class BackupJob {
     private final ClusterCaller cluster;
     private final BackupSchedule schedule;
     private final Cleanup cleanup;
+    private final TieredDeletion tieredDeletion;
+
+    /** Held from the start of a backup to the end of its cleanup, and while tiered objects are deleted. */
+    private final ReentrantLock busy = new ReentrantLock(true);
+
     private volatile @Nullable BackupRun running;
 
     /** What a failed backup has uploaded, for the next backup; with the request for a full backup that those uploads honour. */
@@ -44,6 +50,7 @@ public final class BackupJob {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.schedule = schedule;
+        this.tieredDeletion = new TieredDeletion(parts, schedule);
         this.cleanup = new Cleanup(parts, schedule);
     }
 
@@ -64,6 +71,25 @@ public final class BackupJob {
         if (!schedule.isDue(made, parts.clock().millis())) {
             return;
         }
+        busy.lockInterruptibly();
+        try {
+            makeAndCleanUp(term, made);
+        } finally {
+            busy.unlock();
+        }
+    }
+
+    /** See {@link io.gokafka.broker.feature.contract.SharedStore#deleteUnneeded}. Waits for a running backup. */
+    public int deleteUnneeded(List<String> keys, long term) throws InterruptedException {
+        busy.lockInterruptibly();
+        try {
+            return tieredDeletion.run(keys, term, cleanup.isAloneIn(term));
+        } finally {
+            busy.unlock();
+        }
+    }
+
+    private void makeAndCleanUp(long term, BackupsSet made) throws InterruptedException {
         Backup backup;
         try {
             backup = make(term, made);

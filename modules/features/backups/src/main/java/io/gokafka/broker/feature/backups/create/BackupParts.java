@@ -7,29 +7,17 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.PortableStates;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** What the making of backups needs of its broker. */
 public record BackupParts(ClusterCaller cluster, PortableStates states, Archives archives, InstantSource clock) {
-    /** The metadata with all committed changes. Throws {@code NOT_LEADER} unless this broker leads the metadata. */
-    ClusterImage confirmedImage() throws InterruptedException {
-        AtomicReference<ClusterImage> confirmed = new AtomicReference<>(ClusterImage.EMPTY);
-        cluster.change(image -> {
-            confirmed.set(image);
-            return List.of();
-        });
-        return confirmed.get();
-    }
-
     /** Whether this broker believes that it has led the metadata since a term began. */
     boolean leadsIn(long term) {
         return cluster.leads() && cluster.term() == term;
     }
 
-    /** As {@link #confirmedImage}, and proves that no other broker has led since a term began. */
+    /** As {@link ClusterCaller#confirmedImage}, and proves that no other broker has led since a term began. */
     ClusterImage confirmedIn(long term) throws InterruptedException {
-        ClusterImage image = confirmedImage();
+        ClusterImage image = cluster.confirmedImage();
         if (!leadsIn(term)) {
             throw new RequestException(ErrorCode.NOT_LEADER, "the metadata's leader has changed");
         }

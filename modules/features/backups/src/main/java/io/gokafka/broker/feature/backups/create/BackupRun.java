@@ -91,6 +91,15 @@ final class BackupRun {
             }
         }
         checkUploadsArrived();
+        uploads.tiered()
+                .filter(archive.present(uploads.tiered()).negate())
+                .findFirst()
+                .ifPresent(object -> {
+                    throw ObjectStoreException.refused(
+                            "the tiered object " + object.key() + " is missing or damaged in " + archive.url()
+                                    + ": put a copy of the object back, or delete the records below offset "
+                                    + object.end() + " by 'gokafka topics delete-records'");
+                });
         Point point = point(BackupId.after(archive.ids(), cut.time()), cut, states);
         var _ = parts.confirmedIn(uploads.term()); // a later leader may delete this term's objects
         if (!archive.write(point)) {
@@ -140,7 +149,7 @@ final class BackupRun {
         Map<PartitionKey, Point.Log> logs = cut.logs().values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.toMap(
-                        Uploads::keyOf, log -> new Point.Log(log.start(), log.end(), uploads.objectsOf(log))));
+                        Uploads::keyOf, log -> new Point.Log(log.start(), log.end(), uploads.allOf(log))));
         ClusterImage image = cut.image();
         List<Point.Topic> topics = Cut.topicsOf(image).stream()
                 .map(topic -> new Point.Topic(

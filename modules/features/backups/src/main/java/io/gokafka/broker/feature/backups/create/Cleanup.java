@@ -32,8 +32,8 @@ final class Cleanup {
 
     private final BackupParts parts;
     private final BackupSchedule schedule;
-    private long term;
-    private long leadsSince;
+    private volatile long term;
+    private volatile long leadsSince;
     private long nextSweep = System.nanoTime();
 
     Cleanup(BackupParts parts, BackupSchedule schedule) {
@@ -44,9 +44,14 @@ final class Cleanup {
     /** Notes that this broker leads the metadata in a term. */
     void leadsIn(long now) {
         if (now != term) {
-            term = now;
             leadsSince = System.nanoTime();
+            term = now;
         }
+    }
+
+    /** Whether this broker has led in a term for so long that no earlier leader can still be writing a point. For any thread. */
+    boolean isAloneIn(long ownTerm) {
+        return term == ownTerm && System.nanoTime() - leadsSince >= GRACE.toNanos();
     }
 
     /** Cleans up if that is due. A failure is logged. */
@@ -90,7 +95,7 @@ final class Cleanup {
 
     /** A point that cannot be read may need any object, so nothing is deleted then. Returns false when more objects are to be deleted. */
     private boolean sweep(Archive archive, long ownTerm) throws InterruptedException {
-        boolean isAlone = System.nanoTime() - leadsSince >= GRACE.toNanos();
+        boolean isAlone = isAloneIn(ownTerm);
         var _ = parts.confirmedIn(ownTerm);
         IdFilter needed = new IdFilter(UUID.randomUUID().getLeastSignificantBits());
         for (BackupId id : archive.ids()) {

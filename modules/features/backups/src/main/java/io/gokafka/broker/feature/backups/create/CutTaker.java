@@ -61,7 +61,7 @@ final class CutTaker {
 
     /** Leaves the logs pinned, also after a failure. {@code stored} are the objects that the store has of each log. */
     Cut take(Map<PartitionKey, List<LogObject>> stored) throws InterruptedException {
-        ClusterImage before = parts.confirmedImage();
+        ClusterImage before = cluster.confirmedImage();
         long index = cluster.kernel().metadata().latest().index();
         List<Source> coordinators = sources(before, TopicNames.TRANSACTION_STATE, "");
         List<Source> groups = groupSources(before);
@@ -87,7 +87,7 @@ final class CutTaker {
 
         require(held.equals(released), "a transaction was committed, or its coordinator has changed");
         var _ = step(PinLogs.Step.CONFIRM, PIN_TIMEOUT);
-        ClusterImage after = parts.confirmedImage();
+        ClusterImage after = cluster.confirmedImage();
         require(partitionCounts(before).equals(partitionCounts(after)), "a topic was created, enlarged or deleted");
         return new Cut(after, time, hold, logs, positions);
     }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListTieredObjects;
 import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.UploadLog;
@@ -12,10 +13,12 @@ import io.gokafka.broker.feature.backups.store.StoreChecks;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.LogPin;
 import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.PartitionTier;
 import io.gokafka.broker.request.ClusterCaller;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PinnedLogs {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIERING_WAIT = Duration.ofSeconds(10);
 
     /** Pins end by themselves when the backup's broker has been silent for this time. */
     private static final Duration LEASE = StoreChecks.STORE_TIMEOUT.plusMinutes(1);
@@ -77,6 +81,7 @@ public final class PinnedLogs {
     private void pin(PinLogs request) throws InterruptedException {
         Map<PartitionKey, Partition> partitions = new LinkedHashMap<>();
         request.logs().forEach(log -> partitions.put(keyOf(log), led(keyOf(log))));
+        awaitTiering(partitions.values());
         Attempt attempt = new Attempt(request.attempt());
         partitions.forEach((key, partition) -> attempt.pins.put(key, partition.pin()));
         close(current.getAndSet(attempt));
@@ -87,6 +92,20 @@ public final class PinnedLogs {
                 attempt.continued.add(keyOf(log));
                 pin.keepFrom(log.storedEnd());
             }
+        }
+    }
+
+    /** Records that tiered storage uploads now need no second upload. The backup uploads the rest itself. */
+    private static void awaitTiering(Collection<Partition> partitions) throws InterruptedException {
+        List<PartitionTier> tiers = partitions.stream()
+                .filter(each -> each.config().tiering().uploads())
+                .map(Partition::tier)
+                .toList();
+        tiers.forEach(PartitionTier::wantUpload);
+        long began = System.nanoTime();
+        while (tiers.stream().anyMatch(PartitionTier::isUploadWanted)
+                && System.nanoTime() - began < TIERING_WAIT.toNanos()) {
+            Thread.sleep(TIERING_WAIT.dividedBy(200));
         }
     }
 
@@ -127,7 +146,8 @@ public final class PinnedLogs {
                     noted.end(),
                     noted.tombstonesBelow(),
                     noted.bytes(),
-                    attempt.continued.contains(key)));
+                    attempt.continued.contains(key),
+                    noted.tieredEnd()));
         });
         return new PinLogs.Result(logs);
     }
@@ -160,6 +180,13 @@ public final class PinnedLogs {
             pin.close();
         }
         return new UploadLog.Result(object.id(), object.end(), object.size(), object.checksum(), object.fingerprint());
+    }
+
+    /** See {@link ListTieredObjects}. */
+    public ListTieredObjects.Result tiered(ListTieredObjects request) {
+        return new ListTieredObjects.Result(
+                pinOf(attempt(request.attempt()), new PartitionKey(request.topicId(), request.partition()))
+                        .tiered(request.from()));
     }
 
     private Attempt attempt(UUID id) {

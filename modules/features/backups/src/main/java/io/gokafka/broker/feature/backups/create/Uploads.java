@@ -3,8 +3,12 @@ package io.gokafka.broker.feature.backups.create;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListTieredObjects;
 import io.gokafka.api.request.PinLogs;
+import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.request.TieredObject;
 import io.gokafka.api.request.UploadLog;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Parallel;
@@ -32,6 +36,10 @@ final class Uploads {
     private final BackupParts parts;
     private final long term;
     private final Map<PartitionKey, List<LogObject>> objects = new ConcurrentHashMap<>();
+
+    /** Of the last attempt only: tiered storage may delete an object that no finished backup has. */
+    private final Map<PartitionKey, List<LogObject>> tiered = new ConcurrentHashMap<>();
+
     private final Map<BrokerId, LogObject> lastByBroker = new ConcurrentHashMap<>();
     private final AtomicLong uploadedBytes = new AtomicLong();
     private final AtomicLong objectCount = new AtomicLong();
@@ -41,8 +49,9 @@ final class Uploads {
     Uploads(BackupParts parts, long term, Stream<LogObject> earlier) {
         this.parts = parts;
         this.term = term;
-        earlier.forEach(object -> objects.computeIfAbsent(object.partition(), _ -> new ArrayList<>())
-                .add(object));
+        earlier.filter(object -> object.tiered().isEmpty())
+                .forEach(object -> objects.computeIfAbsent(object.partition(), _ -> new ArrayList<>())
+                        .add(object));
     }
 
     long term() {
@@ -75,8 +84,11 @@ final class Uploads {
 
     /** Uploads what the store lacks of a cut. */
     void complete(Cut cut, UUID attempt) throws InterruptedException {
-        List<PinLogs.Noted> logs =
-                cut.logs().values().stream().flatMap(List::stream).toList();
+        List<PinLogs.Noted> logs = cut.logs().values().stream()
+                .flatMap(List::stream)
+                .map(Uploads::untiered)
+                .toList();
+        tiered.clear();
         objects.keySet().retainAll(logs.stream().map(Uploads::keyOf).collect(Collectors.toSet()));
         logs.forEach(log -> objects.put(keyOf(log), new ArrayList<>(ObjectPlan.kept(objectsOf(log), log))));
         objectCount.set(objects.values().stream().mapToLong(List::size).sum());
@@ -93,13 +105,41 @@ final class Uploads {
                     .toList();
             Parallel.forEach(ordered, parts.archives().limits().transfers(), log -> {
                 try {
-                    upload(broker.getKey(), attempt, log, hasFailed);
+                    listTiered(broker.getKey(), attempt, log);
+                    upload(broker.getKey(), attempt, untiered(log), hasFailed);
                 } catch (RuntimeException e) {
                     hasFailed.set(true);
                     throw e;
                 }
             });
         });
+    }
+
+    /** The part of a log that tiered storage lacks. */
+    private static PinLogs.Noted untiered(PinLogs.Noted log) {
+        return new PinLogs.Noted(
+                log.topicId(),
+                log.partition(),
+                Math.max(log.start(), log.tieredEnd()),
+                log.end(),
+                log.tombstonesBelow(),
+                log.bytes(),
+                log.continues(),
+                0);
+    }
+
+    private void listTiered(BrokerId broker, UUID attempt, PinLogs.Noted log) throws InterruptedException {
+        List<LogObject> all = new ArrayList<>();
+        for (long from = log.start();
+                from < log.tieredEnd();
+                from = all.getLast().end()) {
+            for (TieredObject object : ask(broker, new ListTieredObjects(attempt, log.topicId(), log.partition(), from))
+                    .objects()) {
+                checkMayGoOn();
+                all.add(LogObject.of(keyOf(log), object));
+            }
+        }
+        tiered.put(keyOf(log), all);
     }
 
     private void upload(BrokerId broker, UUID attempt, PinLogs.Noted log, AtomicBoolean hasFailed)
@@ -126,7 +166,7 @@ final class Uploads {
     }
 
     /** A frozen broker closes no connection, so the wait ends when the broker cannot be reached. */
-    private UploadLog.Result ask(BrokerId broker, UploadLog request) throws InterruptedException {
+    private <R extends Response> R ask(BrokerId broker, Request<R> request) throws InterruptedException {
         KernelServices kernel = parts.cluster().kernel();
         return broker.equals(kernel.self())
                 ? parts.cluster().ask(broker, request, StoreChecks.STORE_TIMEOUT)
@@ -149,8 +189,18 @@ final class Uploads {
         }
     }
 
-    /** The objects of a log. */
-    List<LogObject> objectsOf(PinLogs.Noted log) {
+    /** The tiered objects of all logs. */
+    Stream<LogObject> tiered() {
+        return tiered.values().stream().flatMap(List::stream);
+    }
+
+    /** The objects of a log: those of tiered storage, and then the backup's own. */
+    List<LogObject> allOf(PinLogs.Noted log) {
+        return Stream.concat(tiered.getOrDefault(keyOf(log), List.of()).stream(), objectsOf(log).stream())
+                .toList();
+    }
+
+    private List<LogObject> objectsOf(PinLogs.Noted log) {
         return objects.getOrDefault(keyOf(log), List.of());
     }
 

@@ -36,10 +36,13 @@ record LogRestore(ClusterCaller cluster, Archives archives, Archive archive, Par
         if (session.history().isEmpty()) {
             session.note(new CopyNote(CopyNote.Stage.FIRST_PASS, CopyNote.NO_EPOCH, 0, false));
         }
+        long next = session.firstOffset();
         for (LogObject object : log.objects()) {
-            if (object.end() > session.firstOffset()) {
+            if (object.end() > next) {
+                long from = next;
                 var _ = archives.transfer(
-                        2L * object.size(), () -> append(object, session)); // with the batches' copies
+                        2L * object.size(), () -> append(object, from, session)); // with the batches' copies
+                next = object.end();
                 onProgress.run();
             }
         }
@@ -50,10 +53,10 @@ record LogRestore(ClusterCaller cluster, Archives archives, Archive archive, Par
         var _ = awaitCommit(session); // the promotion must not follow an entry that has failed
     }
 
-    private boolean append(LogObject object, CopySession session) throws InterruptedException {
+    private boolean append(LogObject object, long from, CopySession session) throws InterruptedException {
         try {
             for (RecordBatch stored : archive.batches(object)) {
-                if (stored.baseOffset() >= session.firstOffset()) {
+                if (stored.baseOffset() >= from) {
                     append(stored, session);
                 }
             }

@@ -47,7 +47,7 @@ public record RestoreChecks(ClusterCaller cluster, PortableStates states, Archiv
                 asked.skipsSchemas());
         RestorePlan plan = RestorePlan.of(request, point);
         checkCluster(point);
-        checkRoom(plan, checkTopics(plan));
+        checkRoom(checkTopics(plan));
         Predicate<LogObject> isPresent = archive.present(Point.objectsOf(plan.topics()));
         Point.objectsOf(plan.topics()).filter(isPresent.negate()).findFirst().ifPresent(object -> {
             throw archive.lacks(object.key(), "missing or damaged");
@@ -70,9 +70,11 @@ public record RestoreChecks(ClusterCaller cluster, PortableStates states, Archiv
         }
     }
 
-    /** Returns the bytes of all replicas. */
-    private long checkTopics(RestorePlan plan) throws InterruptedException {
-        long bytes = 0;
+    /** What the topics take on the disks: one replica of each partition, and all replicas. */
+    private record Size(long once, long replicated) {}
+
+    private Size checkTopics(RestorePlan plan) throws InterruptedException {
+        Size size = new Size(0, 0);
         for (Point.Topic topic : plan.topics()) {
             if (cluster.image().topic(plan.nameOf(topic)).isPresent() && !TopicNames.isInternal(plan.nameOf(topic))) {
                 throw new RequestException(
@@ -81,18 +83,20 @@ public record RestoreChecks(ClusterCaller cluster, PortableStates states, Archiv
                                 + "' exists here: delete the topic, or restore beside it by --topics " + topic.name()
                                 + " --as NAME");
             }
-            CreateTopic trial = plan.creation(topic, cluster.image(), true);
+            CreateTopic trial = plan.creation(topic, cluster.image(), archives.hasOwn(), true);
             var _ = cluster.committed(cluster.kernel().metadata().createTopic(trial));
-            bytes += topic.bytes() * trial.replicationFactor();
+            long bytes = RestorePlan.diskBytes(topic, trial.configs());
+            size = new Size(size.once() + bytes, size.replicated() + bytes * trial.replicationFactor());
         }
-        return bytes;
+        return size;
     }
 
     /** A broker keeps at most one replica of each partition. A broker that does not tell its space may have enough. */
-    private void checkRoom(RestorePlan plan, long needed) throws InterruptedException {
+    private void checkRoom(Size size) throws InterruptedException {
+        long needed = size.replicated();
         long room = 0;
         for (BrokerInfo broker : cluster.kernel().directory().brokers()) {
-            room += Math.min(plan.bytes(), freeBytes(broker).orElse(Long.MAX_VALUE));
+            room += Math.min(size.once(), freeBytes(broker).orElse(Long.MAX_VALUE));
         }
         if (room < needed) {
             throw invalid("the restored replicas need " + Math.ceilDiv(needed, MEGABYTE)

@@ -119,7 +119,7 @@ public final class RestoreJob {
     }
 
     private UUID create(RestorePlan current, Point.Topic topic) throws InterruptedException {
-        CreateTopic request = current.creation(topic, cluster.image(), false);
+        CreateTopic request = current.creation(topic, cluster.image(), archives.hasOwn(), false);
         try {
             return cluster.committed(cluster.kernel()
                             .metadata()

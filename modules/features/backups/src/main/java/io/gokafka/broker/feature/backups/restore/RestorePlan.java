@@ -5,9 +5,14 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.broker.dynamic.BrokerConfigs;
+import io.gokafka.broker.dynamic.DynamicSettings;
+import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.TieringRules;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.topic.Tiering;
+import io.gokafka.broker.topic.TopicConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +64,19 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
         return request.newName().isEmpty() ? topic.name() : request.newName();
     }
 
-    /** The request that creates a topic in a cluster. */
-    CreateTopic creation(Point.Topic topic, ClusterImage image, boolean validateOnly) {
+    /** The request that creates a topic in a cluster. A cluster without a store keeps all records of a tiered topic on its disks. */
+    CreateTopic creation(Point.Topic topic, ClusterImage image, boolean hasStore, boolean validateOnly) {
         int factor = request.replicationFactor() > 0
                 ? request.replicationFactor()
                 : Math.min(topic.replicationFactor(), brokers(image));
         Map<String, String> configs = configs(topic, image.brokerConfigs().cluster());
+        if (!hasStore) {
+            configs.remove(Tiering.ENABLE);
+        }
+        if (Tiering.isOnIn(configs)
+                && TieringRules.localProblem(configs).isPresent()) { // a link may have lowered the retention
+            configs.keySet().removeIf(name -> name.startsWith("local.retention."));
+        }
         return new CreateTopic(nameOf(topic), topic.logs().size(), factor, within(configs, factor), validateOnly);
     }
 
@@ -87,6 +99,20 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
                 new HashMap<>(new BrokerConfigs(defaults, Map.of()).under(topic.configs(), Optional.empty()));
         values.putIfAbsent("cleanup.policy", "delete");
         return values;
+    }
+
+    /** About what one replica of each partition of a topic takes on the disks, with the settings of the new topic. */
+    static long diskBytes(Point.Topic topic, Map<String, String> configs) {
+        TopicConfig config = DynamicSettings.USUAL_TOPIC.with(configs);
+        TopicConfig.Retention local = config.tiering().local();
+        if (!config.tiering().uploads() || (local.maxBytes() < 0 && local.maxAgeMillis() < 0)) {
+            return topic.bytes();
+        }
+        long most =
+                Math.clamp(local.maxBytes(), 0, topic.bytes()) + config.log().segmentBytes();
+        return topic.logs().stream()
+                .mapToLong(log -> Math.min(most, LogObject.bytesOf(log.objects())))
+                .sum();
     }
 
     /** The brokers that can take replicas. */

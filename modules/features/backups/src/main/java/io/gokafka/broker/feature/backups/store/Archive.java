@@ -1,12 +1,16 @@
 package io.gokafka.broker.feature.backups.store;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.objects.ObjectStore;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.tier.ObjectName;
+import io.gokafka.broker.tier.TierLog;
 import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,6 +39,7 @@ public final class Archive implements AutoCloseable {
     private static final String CLAIM = "cluster";
     private static final String POINTS = "points/";
     private static final String PROBES = "probes/";
+    private static final String BROKERS = "brokers/";
     private static final int MAX_CLAIM_BYTES = 1024;
 
     /** Damage on the way passes, and damage in the store stays. */
@@ -71,8 +78,38 @@ public final class Archive implements AutoCloseable {
             }
         }
         throw ObjectStoreException.refused(
-                url
-                        + " has the backups of another cluster, or of this cluster before its recovery: give object-store a prefix of its own. 'gokafka backups restore --from' still reads the old prefix");
+                isOfPredecessor(clusterId)
+                        ? url
+                                + " belongs to this cluster before its recovery. With tiered topics, keep the prefix and run 'gokafka tiering resume-deletion'. Otherwise give object-store a prefix of its own; 'gokafka backups restore --from' still reads the old prefix"
+                        : url
+                                + " belongs to another cluster: give object-store a prefix of its own. 'gokafka backups restore --from' still reads the old prefix");
+    }
+
+    /** Whether the store belongs to a cluster that this cluster has replaced by a recovery. */
+    public boolean isOfPredecessor(String clusterId) throws InterruptedException {
+        return store.read(CLAIM, 0, MAX_CLAIM_BYTES)
+                .map(claim -> StandardCharsets.UTF_8.decode(claim).toString().strip())
+                .filter(owner -> ClusterGeneration.of(clusterId).replaces(ClusterGeneration.of(owner)))
+                .isPresent();
+    }
+
+    /** Makes the store this cluster's, if the store belongs to this cluster before a recovery. */
+    public void takeOver(String clusterId) throws InterruptedException {
+        if (isOfPredecessor(clusterId)) {
+            store.put(CLAIM, StandardCharsets.UTF_8.encode(clusterId + "\n"));
+        }
+    }
+
+    /** The objects, for tiered storage. */
+    public ObjectStore objects() {
+        return store;
+    }
+
+    /** As {@link #writeProbe}, with one key for each broker. No other probe deletes that object. */
+    public String writeProbeOf(BrokerId broker) throws InterruptedException {
+        String key = BROKERS + UUID.nameUUIDFromBytes(broker.value().getBytes(StandardCharsets.UTF_8));
+        store.put(key, StandardCharsets.UTF_8.encode(broker.value() + "\n"));
+        return key;
     }
 
     /** Writes an object that only a broker with the same store can see, and returns its key. */
@@ -93,7 +130,7 @@ public final class Archive implements AutoCloseable {
 
     /** Whether the store has a probe or a point. */
     public boolean has(String key) throws InterruptedException {
-        return key.matches("(" + PROBES + "|" + POINTS + ")[\\w-]{1,64}")
+        return key.matches("(" + PROBES + "|" + BROKERS + "|" + POINTS + ")[\\w-]{1,64}")
                 && store.read(key, 0, 1).isPresent();
     }
 
@@ -180,14 +217,24 @@ public final class Archive implements AutoCloseable {
     public Predicate<LogObject> present(Stream<LogObject> wanted) throws InterruptedException {
         Map<Long, LogObject> missing =
                 wanted.collect(Collectors.toMap(LogObject::id, object -> object, (one, _) -> one));
-        if (!missing.isEmpty()) {
+        Set<String> prefixes = missing.values().stream()
+                .map(object -> object.tiered().isPresent() ? TierLog.ROOT : LogObject.PREFIX)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (String prefix : prefixes) {
             store.list(
-                    LogObject.PREFIX,
-                    listed -> LogObject.Name.of(listed.key())
-                            .ifPresent(name -> missing.computeIfPresent(
-                                    name.id(), (_, object) -> object.size() == listed.size() ? null : object)));
+                    prefix,
+                    listed -> idOf(listed.key())
+                            .ifPresent(id -> missing.computeIfPresent(
+                                    id, (_, object) -> object.size() == listed.size() ? null : object)));
         }
         return object -> !missing.containsKey(object.id());
+    }
+
+    /** The id in the key of a backup's object or a tiered object. */
+    public static Optional<Long> idOf(String key) {
+        return LogObject.Name.of(key)
+                .map(LogObject.Name::id)
+                .or(() -> ObjectName.ofKey(key).map(ObjectName::id));
     }
 
     /** Whether the store has an object. */

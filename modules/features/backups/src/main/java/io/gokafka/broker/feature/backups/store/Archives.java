@@ -64,6 +64,11 @@ public final class Archives implements AutoCloseable {
                 "an object store is written as s3://BUCKET/PREFIX or file:///FOLDER, without blanks, credentials and queries");
     }
 
+    /** Whether this broker has a store of its own. */
+    public boolean hasOwn() {
+        return !ownUrl.isEmpty();
+    }
+
     /** The limits of this broker. */
     public Limits limits() {
         return limits;

@@ -60,10 +60,14 @@ public final class LogContent {
 
     /** The batches of an object; empty when the size, the checksum or the header differs from the upload. */
     static Optional<RecordBatches> batches(LogObject object, ByteBuffer content) {
-        boolean isWhole = content.remaining() == object.size()
-                && checksum(content) == object.checksum()
-                && content.slice(0, HEADER_BYTES).equals(header(object.partition(), object.from()));
-        return isWhole
+        if (content.remaining() != object.size() || checksum(content) != object.checksum()) {
+            return Optional.empty();
+        }
+        if (object.tiered().isPresent()) {
+            return Optional.of(RecordBatches.in(
+                    content.slice(0, Math.toIntExact(object.tiered().get().bytes()))));
+        }
+        return content.slice(0, HEADER_BYTES).equals(header(object.partition(), object.from()))
                 ? Optional.of(RecordBatches.in(content.slice(HEADER_BYTES, object.size() - HEADER_BYTES)))
                 : Optional.empty();
     }

@@ -38,7 +38,7 @@ public record Point(
      * A partition's records.
      *
      * @param start the log start offset. The first object may begin before this offset
-     * @param objects each begins where the object before ends; the last ends at {@code end}
+     * @param objects those of tiered storage come first. Each begins at or before the end of the object before; the last ends at {@code end}
      */
     public record Log(long start, long end, List<LogObject> objects) {}
 

@@ -3,10 +3,12 @@ package io.gokafka.broker.feature.backups.store;
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.request.Backup;
+import io.gokafka.api.request.TieredObject;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.tier.TierCodec;
 import io.gokafka.broker.transfer.StateParts;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -18,6 +20,7 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The bytes of a {@link Point}. Later versions must go on reading these bytes. */
 final class PointCodec {
@@ -25,15 +28,20 @@ final class PointCodec {
     static final int HEAD_BYTES = 256;
 
     private static final int MAGIC = 0x474b_4250; // GKBP
-    private static final int VERSION = 1;
+    private static final int FIRST_VERSION = 1;
+
+    /** Each log begins with its tiered objects. A point without such objects has the first version. */
+    private static final int VERSION = 2;
+
     private static final int SECTION_HEADER = 2 * Integer.BYTES;
 
     private PointCodec() {}
 
     static ByteBuffer encode(Point point) {
         Backup summary = point.summary();
+        boolean isTiered = point.objects().anyMatch(object -> object.tiered().isPresent());
         byte[] head = new ByteWriter()
-                .number(VERSION)
+                .number(isTiered ? VERSION : FIRST_VERSION)
                 .text(summary.id())
                 .number(summary.time())
                 .number(summary.topics())
@@ -41,7 +49,7 @@ final class PointCodec {
                 .number(summary.uploadedBytes())
                 .number(summary.hold())
                 .toBytes();
-        byte[] body = body(point);
+        byte[] body = body(point, isTiered);
         ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + 2 * SECTION_HEADER + head.length + body.length)
                 .putInt(MAGIC);
         for (byte[] section : List.of(head, body)) {
@@ -52,7 +60,7 @@ final class PointCodec {
         return out.flip();
     }
 
-    private static byte[] body(Point point) {
+    private static byte[] body(Point point, boolean isTiered) {
         ByteWriter out = new ByteWriter()
                 .text(point.clusterId())
                 .number(point.level())
@@ -61,7 +69,7 @@ final class PointCodec {
             out.text(topic.name()).text(topic.id().toString()).number(topic.replicationFactor());
             write(out, topic.configs());
             out.number(topic.logs().size());
-            topic.logs().forEach(log -> write(out, log));
+            topic.logs().forEach(log -> write(out, log, isTiered));
         }
         write(out, point.settings());
         out.number(point.users().size());
@@ -80,9 +88,19 @@ final class PointCodec {
         new TreeMap<>(settings).forEach((name, value) -> out.text(name).text(value));
     }
 
-    private static void write(ByteWriter out, Point.Log log) {
-        out.number(log.start()).number(log.end()).number(log.objects().size());
-        for (LogObject each : log.objects()) {
+    private static void write(ByteWriter out, Point.Log log, boolean isTiered) {
+        out.number(log.start()).number(log.end());
+        if (isTiered) {
+            TierCodec.writeObjects(
+                    out,
+                    log.objects().stream()
+                            .flatMap(each -> each.tiered().stream())
+                            .toList());
+        }
+        List<LogObject> own =
+                log.objects().stream().filter(each -> each.tiered().isEmpty()).toList();
+        out.number(own.size());
+        for (LogObject each : own) {
             out.number(each.from())
                     .number(each.end() - each.from())
                     .number(each.term())
@@ -95,31 +113,34 @@ final class PointCodec {
 
     /** The summary at the start of a point; empty when the bytes are damaged. Throws {@link ObjectStoreException} for a later format. */
     static Optional<Backup> summary(ByteBuffer content) {
-        return readSummary(content.duplicate());
+        return readHead(content.duplicate()).map(Head::summary);
     }
 
-    private static Optional<Backup> readSummary(ByteBuffer in) {
+    private record Head(boolean isTiered, Backup summary) {}
+
+    private static Optional<Head> readHead(ByteBuffer in) {
         return in.remaining() < Integer.BYTES || in.getInt() != MAGIC
                 ? Optional.empty()
-                : section(in).map(PointCodec::summaryOf);
+                : section(in).map(PointCodec::headOf);
     }
 
-    private static Backup summaryOf(ByteReader in) {
+    private static Head headOf(ByteReader in) {
         long version = in.number();
-        if (version != VERSION) {
+        if (version < FIRST_VERSION || version > VERSION) {
             throw ObjectStoreException.refused("the backup has format " + version
-                    + ", and this version of gokafka reads format " + VERSION + ": upgrade the brokers");
+                    + ", and this version of gokafka reads formats up to " + VERSION + ": upgrade the brokers");
         }
-        return new Backup(in.text(), in.number(), in.integer(), in.number(), in.number(), in.number());
+        return new Head(
+                version == VERSION,
+                new Backup(in.text(), in.number(), in.integer(), in.number(), in.number(), in.number()));
     }
 
     /** As {@link #summary}, of the whole point. */
     static Optional<Point> decode(ByteBuffer content) {
         ByteBuffer in = content.duplicate();
         try {
-            return readSummary(in)
-                    .flatMap(summary ->
-                            section(in).filter(_ -> !in.hasRemaining()).map(body -> pointOf(summary, body)));
+            return readHead(in)
+                    .flatMap(head -> section(in).filter(_ -> !in.hasRemaining()).map(body -> pointOf(head, body)));
         } catch (IllegalArgumentException | ArithmeticException | BufferUnderflowException | InvalidBatchException e) {
             return Optional.empty();
         }
@@ -138,12 +159,12 @@ final class PointCodec {
                 : Optional.empty();
     }
 
-    private static Point pointOf(Backup summary, ByteReader in) {
+    private static Point pointOf(Head head, ByteReader in) {
         Point point = new Point(
-                summary,
+                head.summary(),
                 in.text(),
                 in.integer(),
-                list(in, _ -> topicOf(in)),
+                list(in, _ -> topicOf(in, head.isTiered())),
                 map(in, in::text),
                 map(in, () -> list(in, _ -> ScramCredential.parse(in.text()))),
                 map(in, () -> StateParts.of(in.bytes())));
@@ -151,15 +172,32 @@ final class PointCodec {
         return point;
     }
 
-    private static Point.Topic topicOf(ByteReader in) {
+    private static Point.Topic topicOf(ByteReader in, boolean isTiered) {
         String name = in.text();
         UUID id = UUID.fromString(in.text());
         return new Point.Topic(
-                name, id, in.integer(), map(in, in::text), list(in, number -> logOf(new PartitionKey(id, number), in)));
+                name,
+                id,
+                in.integer(),
+                map(in, in::text),
+                list(in, number -> logOf(new PartitionKey(id, number), in, isTiered)));
     }
 
-    private static Point.Log logOf(PartitionKey partition, ByteReader in) {
-        return new Point.Log(in.number(), in.number(), list(in, _ -> {
+    private static Point.Log logOf(PartitionKey partition, ByteReader in, boolean isTiered) {
+        long start = in.number();
+        long end = in.number();
+        List<TieredObject> tiered = isTiered ? TierCodec.readObjects(in) : List.of();
+        return new Point.Log(
+                start,
+                end,
+                Stream.concat(
+                                tiered.stream().map(each -> LogObject.of(partition, each)),
+                                ownObjects(partition, in).stream())
+                        .toList());
+    }
+
+    private static List<LogObject> ownObjects(PartitionKey partition, ByteReader in) {
+        return list(in, _ -> {
             long from = in.number();
             return new LogObject(
                     partition,
@@ -170,7 +208,7 @@ final class PointCodec {
                     in.integer(),
                     in.integer(),
                     in.number());
-        }));
+        });
     }
 
     private static <T> List<T> list(ByteReader in, IntFunction<T> item) {

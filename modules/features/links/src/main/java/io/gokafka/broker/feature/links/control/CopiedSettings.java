@@ -4,6 +4,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.topic.SchemaSettings;
+import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import io.gokafka.broker.transfer.Finding;
@@ -38,12 +39,15 @@ record CopiedSettings(Map<String, String> followed, Set<String> unset, List<Stri
         translated(source.effective()).forEach((name, value) -> {
             // Producers would be refused after the promotion unless this cluster's registry had the source's ids.
             boolean lacksSchemas = SchemaSettings.contains(name) && !hasSchemas;
-            boolean isCopied = TopicSetting.hasEffect(name) && !OF_REPLICAS.contains(name) && !lacksSchemas;
+            boolean isCopied = TopicSetting.hasEffect(name)
+                    && !OF_REPLICAS.contains(name)
+                    && !Tiering.hasSetting(name)
+                    && !lacksSchemas;
             if (!TopicSetting.isFollowedByLinks(name) && !source.overridden().contains(name)) {
                 if (isCopied) {
                     unset.add(name);
                 }
-            } else if (lacksSchemas || !isAllowed(name, value)) {
+            } else if (lacksSchemas || !isAllowed(name, value) || Tiering.isOnIn(Map.of(name, value))) {
                 leftOut.add(Printable.text(name + "=" + value));
             } else if (isCopied) {
                 followed.put(name, value);
@@ -57,12 +61,16 @@ record CopiedSettings(Map<String, String> followed, Set<String> unset, List<Stri
         return leftOut.stream()
                 .map(setting -> Finding.of(
                         Finding.Kind.NOTE,
-                        "The setting " + setting
-                                + (SchemaSettings.contains(setting.split("=", 2)[0])
-                                        ? " needs the source's schemas, and is left out for"
-                                        : " is not supported, and is left out for"),
+                        "The setting " + setting + " " + reason(setting.split("=", 2)[0]) + ", and is left out for",
                         topic))
                 .toList();
+    }
+
+    private static String reason(String name) {
+        if (name.equals(Tiering.ENABLE)) {
+            return "needs this cluster's own object store";
+        }
+        return SchemaSettings.contains(name) ? "needs the source's schemas" : "is not supported";
     }
 
     /** The settings of a new copy. Producers would fail after the promotion if {@code min.insync.replicas} were above the replicas here. */

@@ -173,7 +173,7 @@ final class CopyVerifier {
             List<RecordBatch> piece = new ArrayList<>();
             if (from < to) {
                 releasePiece();
-                try (StoredBatches stored = partition.reader().find(from, READ_BYTES, Isolation.READ_DELAYED)) {
+                try (StoredBatches stored = partition.reader().awaitAndFind(from, READ_BYTES, Isolation.READ_DELAYED)) {
                     loaded = stored.load(memory);
                     loaded.batches().forEach(piece::add);
                 }

@@ -31,6 +31,7 @@ final class Routes {
                 Route.of("PATCH topics/*", CHANGES, TopicCalls::alter),
                 Route.of("DELETE topics/*", CHANGES, TopicCalls::delete),
                 Route.of("GET topics/*/partitions", SHOWS, TopicCalls::partitions),
+                Route.of("GET topics/*/tiering", SHOWS, TopicCalls::tiering),
                 Route.of("GET topics/*/settings", SHOWS, TopicCalls::settings),
                 Route.of("GET topics/*/records", SHOWS_RECORDS, RecordCalls::read),
                 Route.of("POST topics/*/search", SHOWS_RECORDS, RecordCalls::read),

@@ -7,6 +7,7 @@ import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
@@ -17,6 +18,7 @@ import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.feature.management.survey.TopicFigures;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,7 +34,7 @@ final class TopicCalls {
     private static final Set<String> COMMON_SETTINGS =
             Set.of("cleanup.policy", "max.message.bytes", "min.insync.replicas", "retention.bytes", "retention.ms");
 
-    /** {@code bytes} are those of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ. */
+    /** {@code bytes} are those on the disk of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ. */
     private record Row(
             String name,
             int partitions,
@@ -44,7 +46,8 @@ final class TopicCalls {
             long bytes,
             DescribeUsage.Traffic rates,
             long groups,
-            long lag) {}
+            long lag,
+            boolean tiered) {}
 
     private TopicCalls() {}
 
@@ -111,7 +114,8 @@ final class TopicCalls {
                 figures.sum(PartitionFigures::bytes),
                 figures.rates(),
                 lags.getCount(),
-                Math.max(0, lags.getMax()));
+                Math.max(0, lags.getMax()),
+                Tiering.isOnIn(topic.configs()));
     }
 
     static Object partitions(Call call) throws InterruptedException {
@@ -126,6 +130,12 @@ final class TopicCalls {
                                 .map(PartitionFigures::logs)
                                 .orElse(List.of())))
                 .map(each -> PartitionView.of(each.confirmed(), racks, call.backend()));
+    }
+
+    static Object tiering(Call call) {
+        return call.page(
+                call.ask(new DescribeTiering(call.topic(call.name()).name(), true)).partitions().stream(),
+                each -> Integer.toString(each.partition()));
     }
 
     /** Changed settings come first. With {@code sort=effect}, the common ones follow, and those without an effect come last. */

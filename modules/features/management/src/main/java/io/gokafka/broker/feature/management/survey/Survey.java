@@ -69,6 +69,22 @@ public record Survey(
         return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
     }
 
+    /** The same survey with more that needs attention. */
+    Survey withAttention(List<String> more) {
+        DescribeStatus.Result whole = new DescribeStatus.Result(
+                status.clusterId(),
+                status.brokers(),
+                status.counts(),
+                status.rates(),
+                status.moves(),
+                Stream.concat(status.attention().stream(), more.stream()).toList(),
+                status.balance(),
+                status.links(),
+                status.queues(),
+                status.backups());
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
+    }
+
     /** The same survey with the backups, and with what needs attention there. */
     Survey with(BackupStatus backups) {
         DescribeStatus.Result whole = new DescribeStatus.Result(

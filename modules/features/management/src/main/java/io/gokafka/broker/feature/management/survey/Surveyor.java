@@ -10,6 +10,7 @@ import io.gokafka.broker.feature.contract.BackupsReport;
 import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.QueueUsage;
+import io.gokafka.broker.feature.contract.TieringReport;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
@@ -48,6 +49,7 @@ public final class Surveyor {
             BalanceReport balance,
             LinksReport links,
             BackupsReport backups,
+            TieringReport tiering,
             QueueUsage queues,
             InstantSource clock) {}
 
@@ -117,7 +119,8 @@ public final class Surveyor {
                 .fetch()
                 .map(tallied::with)
                 .orElse(tallied)
-                .with(from.links().fetch());
+                .with(from.links().fetch())
+                .withAttention(from.tiering().attention());
         latest = from.backups().fetch().map(linked::with).orElse(linked);
         usageBefore = readings.usage();
         history.add(latest);

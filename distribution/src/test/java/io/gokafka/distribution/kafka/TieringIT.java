@@ -1,0 +1,141 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.distribution.Await;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tiered topics on three brokers that run as processes, with Kafka's Java client and the commands. */
+final class TieringIT {
+    private static final int TRANSACTIONS = 12;
+    private static final int RECORDS = 40;
+    private static final String FILLING = "x".repeat(20_000);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    @Test
+    @Tag("ci")
+    void aRefilledBrokerServesTheWholeHistoryOnEitherStorage() throws Exception {
+        tierAndRefill("jgroups", "file", "rocksdb");
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"jgroups, rocksdb, file", "jgroups-raft, file, rocksdb", "jgroups-raft, rocksdb, file"})
+    void theSameWithOtherPlugins(String consensus, String storage, String otherStorage) throws Exception {
+        tierAndRefill(consensus, storage, otherStorage);
+    }
+
+    private void tierAndRefill(String consensus, String storage, String otherStorage) throws Exception {
+        String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
+        try (TestCluster cluster = new TestCluster(
+                folder, "consensus=" + consensus, "object-store=" + store, "transactions-topic-partitions=1")) {
+            for (String each : List.of(storage, otherStorage, storage)) {
+                cluster.add("storage=" + each);
+            }
+            cluster.startAll();
+            Kafka kafka = Kafka.of(cluster);
+            String topic = kafka.topic(1, Map.of("segment.bytes", "1048576", "retention.ms", "-1"));
+            BrokerNode away = cluster.leader(topic, 0);
+            List<String> committed = new ArrayList<>(write(kafka, topic, "first"));
+            cluster.run(
+                    "topics",
+                    "alter",
+                    topic,
+                    "--config",
+                    "remote.storage.enable=true",
+                    "--config",
+                    "local.retention.bytes=1000000");
+
+            away.kill();
+            long missed = System.currentTimeMillis();
+            committed.addAll(write(kafka, topic, "second"));
+            long firstMissed = TRANSACTIONS * (RECORDS + 1);
+            try (Admin admin = kafka.admin()) {
+                Await.until(
+                        "the missed records begin to leave the disks",
+                        Kafka.PATIENCE,
+                        () -> offset(admin, topic, OffsetSpec.earliestLocal()) > firstMissed * 3 / 2);
+                away.start();
+                cluster.awaitReady(away);
+                cluster.awaitInSync(away);
+                Await.until("the returned broker leads", Kafka.PATIENCE, () -> {
+                    var _ = cluster.attempt("topics", "elect-leaders", topic);
+                    return cluster.leader(topic, 0).equals(away);
+                });
+
+                assertEquals(0, offset(admin, topic, OffsetSpec.earliest()));
+                assertEquals(firstMissed, offset(admin, topic, OffsetSpec.forTimestamp(missed)));
+                assertTrue(offset(admin, topic, OffsetSpec.latestTiered()) > firstMissed);
+            }
+            assertEquals(committed, keys(Reading.committed(kafka, topic, 0)));
+            assertEquals(
+                    2 * TRANSACTIONS * RECORDS, Reading.all(kafka, topic, 0).size());
+            assertTrue(cluster.run("topics", "describe", topic).contains("Tiered storage:"));
+            try (GokafkaClient client = cluster.connect()) {
+                Await.until(
+                        "the returned broker has only the local part",
+                        Kafka.PATIENCE,
+                        () -> client.tiering().describe(topic).partitions().stream()
+                                .anyMatch(each -> each.localBytes() < each.remoteBytes() / 3));
+            }
+        }
+    }
+
+    /** Aborts every third transaction. Returns the keys of the other transactions. */
+    private static List<String> write(Kafka kafka, String topic, String name) {
+        List<String> committed = new ArrayList<>();
+        try (KafkaProducer<String, String> producer = kafka.producer("transactional.id", name)) {
+            producer.initTransactions();
+            for (int i = 0; i < TRANSACTIONS; i++) {
+                List<String> keys = Reading.numbers(i * RECORDS, (i + 1) * RECORDS).stream()
+                        .map(number -> name + number)
+                        .toList();
+                producer.beginTransaction();
+                keys.stream()
+                        .map(key -> producer.send(new ProducerRecord<>(topic, key, FILLING)))
+                        .toList()
+                        .forEach(Kafka::get);
+                if (i % 3 == 1) {
+                    producer.abortTransaction();
+                } else {
+                    producer.commitTransaction();
+                    committed.addAll(keys);
+                }
+            }
+        }
+        Await.until("no transaction is open", Kafka.PATIENCE, () -> Reading.isStable(kafka, topic, 0));
+        return committed;
+    }
+
+    private static List<String> keys(List<ConsumerRecord<String, String>> records) {
+        return records.stream().map(ConsumerRecord::key).toList();
+    }
+
+    private static long offset(Admin admin, String topic, OffsetSpec spec) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        return Kafka.get(admin.listOffsets(Map.of(partition, spec)).partitionResult(partition))
+                .offset();
+    }
+}

@@ -1,0 +1,35 @@
+package io.gokafka.cli.command.tiering;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.DescribeTiering;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Shows what tiered partitions have on the disks and in the object store. */
+public final class TieringStatusCommand extends ClientCommand {
+    @Parameter(
+            names = "--topic",
+            order = 1,
+            placeholder = "NAME",
+            description = "Only this topic (default: all tiered topics)")
+    private @Nullable String topic;
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation)) {
+            DescribeTiering.Result state = client.tiering().describe(Objects.requireNonNullElse(topic, ""));
+            output.show(invocation.out(), () -> TieringViews.table(state.partitions()), json -> {
+                TieringViews.json(json.object().name("partitions"), state.partitions());
+                json.strings("attention", state.attention()).endObject();
+            });
+            invocation.out().flush();
+            TieringViews.warnings(state).forEach(invocation.err()::println);
+        }
+        return ExitCode.OK;
+    }
+}

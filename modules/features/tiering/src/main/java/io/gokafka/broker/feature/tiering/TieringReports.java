@@ -1,0 +1,213 @@
+package io.gokafka.broker.feature.tiering;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeTiering;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.extension.Exposition;
+import io.gokafka.broker.feature.contract.TieringReport;
+import io.gokafka.broker.feature.tiering.store.Problems;
+import io.gokafka.broker.feature.tiering.store.StoreMeter;
+import io.gokafka.broker.feature.tiering.store.TierStore;
+import io.gokafka.broker.feature.tiering.sweep.SweepJob;
+import io.gokafka.broker.feature.tiering.upload.UploadJob;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.PartitionTier;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.tier.TierList;
+import io.gokafka.broker.topic.Tiering;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The figures, the problems and the metrics of tiered storage. Safe for use by several threads. */
+record TieringReports(ClusterCaller cluster, TierStore store, Problems problems, UploadJob uploads, SweepJob sweeps)
+        implements TieringReport {
+    private static final System.Logger LOG = System.getLogger(TieringReports.class.getName());
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration STALL = Duration.ofSeconds(15);
+    private static final Duration LONG_LAG = Duration.ofMinutes(10);
+
+    /** No other broker is asked in a cluster without a tiered topic. */
+    @Override
+    public List<String> attention() throws InterruptedException {
+        DescribeTiering request = new DescribeTiering("", false);
+        boolean isUsed = cluster.image().topics().values().stream().anyMatch(topic -> Tiering.isOnIn(topic.configs()));
+        return (isUsed ? everywhere(request, STATUS_TIMEOUT) : here(request)).attention();
+    }
+
+    /** The answers of all brokers that answer in time. */
+    DescribeTiering.Result everywhere(DescribeTiering request, Duration atMost) throws InterruptedException {
+        KernelServices kernel = cluster.kernel();
+        if (!request.topic().isEmpty() && cluster.image().topic(request.topic()).isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.UNKNOWN_TOPIC,
+                    "topic '" + Printable.text(request.topic()) + "' does not exist: gokafka topics list shows all");
+        }
+        Map<BrokerId, DescribeTiering.Result> answers =
+                new ConcurrentSkipListMap<>(Map.of(kernel.self(), here(request)));
+        boolean hasLevel = cluster.image().level().includes(FeatureLevel.TIERING);
+        ClusterCaller.forEach(
+                kernel.directory().brokers().stream()
+                        .filter(broker ->
+                                hasLevel && broker.alive() && !broker.id().equals(kernel.self()))
+                        .toList(),
+                broker -> {
+                    try {
+                        answers.put(broker.id(), cluster.ask(broker.id(), request, atMost));
+                    } catch (RequestException e) {
+                        LOG.log(
+                                Level.DEBUG,
+                                "{0} has not told of its tiered partitions: {1}",
+                                broker.id(),
+                                e.getMessage());
+                    }
+                });
+        SortedSet<DescribeTiering.Partition> partitions =
+                new TreeSet<>(Comparator.comparing(DescribeTiering.Partition::topic)
+                        .thenComparing(DescribeTiering.Partition::partition));
+        answers.values().forEach(answer -> partitions.addAll(answer.partitions()));
+        return new DescribeTiering.Result(
+                List.copyOf(partitions),
+                answers.values().stream()
+                        .flatMap(answer -> answer.attention().stream())
+                        .toList());
+    }
+
+    /** The partitions that this broker leads, and this broker's problems. */
+    DescribeTiering.Result here(DescribeTiering request) {
+        return new DescribeTiering.Result(
+                request.includesPartitions() ? led(request.topic()) : List.of(), ownAttention());
+    }
+
+    private Stream<Partition> tiered() {
+        return UploadJob.tiered(cluster.kernel().hosted());
+    }
+
+    private List<DescribeTiering.Partition> led(String topic) {
+        return tiered().filter(each -> each.replica().isLeaderReady()
+                        && (topic.isEmpty() || each.name().topic().equals(topic)))
+                .flatMap(each -> describe(each).stream())
+                .toList();
+    }
+
+    private Optional<DescribeTiering.Partition> describe(Partition partition) {
+        PartitionTier tier = partition.tier();
+        TierList list = tier.list();
+        try {
+            return Optional.of(new DescribeTiering.Partition(
+                    partition.name().topic(),
+                    partition.name().partition(),
+                    Math.max(list.localStart(), partition.reader().logStartOffset()),
+                    list.end(),
+                    partition.replica().log().sizeInBytes(),
+                    list.bytes(),
+                    tier.pending().bytes(),
+                    uploads.lagOf(partition).toMillis(),
+                    problems.of(tier.log())));
+        } catch (StorageException | IllegalStateException _) {
+            return Optional.empty(); // the log is closed or has failed
+        }
+    }
+
+    private List<String> ownAttention() {
+        BrokerId self = cluster.kernel().self();
+        if (!store.shared().exists()) {
+            return tiered().findAny()
+                    .map(_ -> List.of("Broker " + self
+                            + " has tiered partitions, and no object store. Set object-store, and restart the broker."))
+                    .orElse(List.of());
+        }
+        List<String> attention = new ArrayList<>(problems.attention(self));
+        if (store.meter().longestWait().compareTo(STALL) > 0) {
+            attention.add("The object store does not answer broker " + self
+                    + ". Tiered records cannot be read, and the disks fill.");
+        } else if (tiered().anyMatch(each -> uploads.lagOf(each).compareTo(LONG_LAG) > 0)) {
+            attention.add("Broker " + self + " has been behind with its uploads to tiered storage for over "
+                    + LONG_LAG.toMinutes() + " minutes. 'gokafka tiering status' shows the partitions.");
+        }
+        if (sweeps.heldPartitions() > 0) {
+            attention.add(SweepJob.heldSentence(sweeps.heldPartitions()));
+        }
+        return attention;
+    }
+
+    /** A broker that has never used tiered storage has none of these metrics. */
+    void writeTo(Exposition out) {
+        StoreMeter meter = store.meter();
+        if (tiered().findAny().isEmpty() && meter.calls(StoreMeter.Kind.PUT) == 0 && sweeps.heldPartitions() == 0) {
+            return;
+        }
+        Map<String, List<DescribeTiering.Partition>> byTopic = led("").stream()
+                .collect(Collectors.groupingBy(DescribeTiering.Partition::topic, TreeMap::new, Collectors.toList()));
+        addSums(
+                out.gauge(
+                        "gokafka_tiering_local_bytes", "What the led partitions of a tiered topic take on this disk."),
+                byTopic,
+                DescribeTiering.Partition::localBytes);
+        addSums(
+                out.gauge(
+                        "gokafka_tiering_remote_bytes", "What the led partitions of a topic have in the object store."),
+                byTopic,
+                DescribeTiering.Partition::remoteBytes);
+        addSums(
+                out.gauge("gokafka_tiering_pending_bytes", "What the led partitions of a topic have not uploaded yet."),
+                byTopic,
+                DescribeTiering.Partition::pendingBytes);
+        out.gauge(
+                "gokafka_tiering_lag_seconds",
+                "For how long the uploads of a topic's slowest led partition have been due.");
+        byTopic.forEach((topic, all) -> out.add(
+                all.stream()
+                                .mapToLong(DescribeTiering.Partition::lagMillis)
+                                .max()
+                                .orElse(0)
+                        / 1000,
+                "topic",
+                topic));
+        out.counter("gokafka_tiering_requests_total", "Calls of the object store for tiered storage.");
+        for (StoreMeter.Kind kind : StoreMeter.Kind.values()) {
+            out.add(meter.calls(kind), "operation", kind.name().toLowerCase(Locale.ROOT));
+        }
+        out.counter(
+                        "gokafka_tiering_errors_total",
+                        "Failed calls of the object store, and objects that were missing or damaged.")
+                .add(meter.errors());
+        out.gauge("gokafka_tiering_failing", "1 while uploads, reads or deletions fail on this broker.")
+                .add(isFailing() ? 1 : 0);
+        out.gauge(
+                        "gokafka_tiering_held_partitions",
+                        "Partitions whose objects are kept after a recovery; on the metadata's leader.")
+                .add(sweeps.heldPartitions());
+    }
+
+    private boolean isFailing() {
+        return !store.shared().exists()
+                || store.meter().longestWait().compareTo(STALL) > 0
+                || !problems.attention(cluster.kernel().self()).isEmpty();
+    }
+
+    private static void addSums(
+            Exposition family,
+            Map<String, List<DescribeTiering.Partition>> byTopic,
+            ToLongFunction<DescribeTiering.Partition> figure) {
+        byTopic.forEach(
+                (topic, all) -> family.add(all.stream().mapToLong(figure).sum(), "topic", topic));
+    }
+}

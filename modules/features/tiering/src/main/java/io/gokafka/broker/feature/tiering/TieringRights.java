@@ -1,0 +1,55 @@
+package io.gokafka.broker.feature.tiering;
+
+import io.gokafka.api.request.CheckTieringOff;
+import io.gokafka.api.request.DescribeTiering;
+import io.gokafka.api.request.FindUnlistedObjects;
+import io.gokafka.api.request.ResumeTierDeletion;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.security.access.Asker;
+import io.gokafka.broker.security.access.FeatureRules;
+import java.util.List;
+
+/** The rights that the feature's requests need. */
+final class TieringRights {
+    private static final Right DESCRIBE = Right.cluster(Operation.DESCRIBE);
+
+    private TieringRights() {}
+
+    static void addTo(FeatureRules rules) {
+        rules.add(
+                DescribeTiering.class,
+                (r, who) -> who.needs(r.topic().isEmpty() ? DESCRIBE : Right.topic(Operation.DESCRIBE, r.topic()))
+                        .ask(r)
+                        .thenApply(all -> visible(all, who)));
+        rules.add(
+                ResumeTierDeletion.class,
+                (r, who) -> who.change(Right.cluster(Operation.ALTER), r, "the deletion of tiered objects"));
+        rules.add(FindUnlistedObjects.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(CheckTieringOff.class, (r, who) -> who.mustBeBroker().ask(r));
+    }
+
+    /** The problems name the store and the brokers. */
+    private static DescribeTiering.Result visible(DescribeTiering.Result all, Asker who) {
+        boolean seesCluster = who.has(DESCRIBE);
+        return new DescribeTiering.Result(
+                all.partitions().stream()
+                        .filter(each -> who.sees(each.topic()))
+                        .map(each -> seesCluster || each.problem().isEmpty() ? each : withoutReason(each))
+                        .toList(),
+                seesCluster ? all.attention() : List.of());
+    }
+
+    private static DescribeTiering.Partition withoutReason(DescribeTiering.Partition each) {
+        return new DescribeTiering.Partition(
+                each.topic(),
+                each.partition(),
+                each.localStartOffset(),
+                each.tieredEndOffset(),
+                each.localBytes(),
+                each.remoteBytes(),
+                each.pendingBytes(),
+                each.lagMillis(),
+                "the object store fails; the reason needs the right to describe the cluster");
+    }
+}

@@ -1,0 +1,221 @@
+package io.gokafka.broker.feature.tiering.read;
+
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.TieredObject;
+import io.gokafka.broker.feature.tiering.read.DownloadCache.Lease;
+import io.gokafka.broker.feature.tiering.read.DownloadCache.Part;
+import io.gokafka.broker.feature.tiering.store.BadObjectException;
+import io.gokafka.broker.feature.tiering.store.Footer;
+import io.gokafka.broker.feature.tiering.store.Problems;
+import io.gokafka.broker.feature.tiering.store.TierStore;
+import io.gokafka.broker.tier.AbortedRange;
+import io.gokafka.broker.tier.TierList;
+import io.gokafka.broker.tier.TierLog;
+import io.gokafka.broker.tier.TieredReads;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Finds a reader's chunk through the index and the footer, which are cached as the chunks are. Safe for use by several threads. */
+public final class CachedReads implements TieredReads {
+    /** With 30 ms for a request, one reader then gets up to 260 MB a second. */
+    private static final int CHUNKS_AHEAD = 8;
+
+    /** A parsed footer or index takes about this many times its stored bytes. */
+    private static final int PARSED = 5;
+
+    private static final int ENTRY_BYTES = 512;
+    private static final long MAX_MEMORY = 512 << 20;
+    private static final int FOOTER = -1;
+
+    private record Name(TierLog log, long object, int position) {}
+
+    private record Index(List<TieredObject> objects) {}
+
+    /** An object with batches, and its footer. */
+    private record Found(TieredObject object, Footer footer) {}
+
+    private record LeasedChunk(Lease<ByteBuffer> lease, long end, List<AbortedRange> aborted) implements Chunk {
+        @Override
+        public ByteBuffer batches() {
+            return lease.value();
+        }
+
+        @Override
+        public void finish() {
+            lease.finish();
+        }
+
+        @Override
+        public void close() {
+            lease.close();
+        }
+    }
+
+    private final TierStore store;
+    private final Problems problems;
+    private final DownloadCache cache;
+
+    /** Takes its memory from the account of the heap. */
+    public CachedReads(TierStore store, Problems problems) {
+        this.store = store;
+        this.problems = problems;
+        MemoryBudget memory =
+                MemoryAccount.HEAP.pooled("tiered-reads", Math.min(MemoryAccount.HEAP.partOfHeap(5), MAX_MEMORY));
+        this.cache = new DownloadCache(
+                memory, task -> Thread.ofVirtual().name("tier-download").start(task), System::nanoTime);
+    }
+
+    /** See {@link DownloadCache#expire}. */
+    public void expire() {
+        cache.expire();
+    }
+
+    @Override
+    public Optional<Chunk> chunk(TierLog log, TieredObject object, long offset, Runnable wake) {
+        return find(log, object, offset, wake).flatMap(found -> {
+            Footer.Chunk chunk = found.footer().from(offset).getFirst();
+            return cache.get(batchesOf(log, found.object(), chunk), wake)
+                    .map(lease ->
+                            new LeasedChunk(lease, chunk.end(), found.footer().aborted()));
+        });
+    }
+
+    private Optional<Found> find(TierLog log, TieredObject object, long offset, Runnable wake) {
+        return object.isIndex()
+                ? listed(log, object, wake)
+                        .flatMap(objects ->
+                                find(log, TierList.from(objects, offset).getFirst(), offset, wake))
+                : value(footerOf(log, object), wake).map(footer -> new Found(object, footer));
+    }
+
+    @Override
+    public OptionalLong firstAtTime(TierLog log, TieredObject object, long offset, long timestamp, Runnable wake) {
+        if (!object.isIndex()) {
+            return value(footerOf(log, object), wake).stream()
+                    .mapToLong(footer -> firstAtTime(footer, offset, timestamp))
+                    .findAny();
+        }
+        Optional<List<TieredObject>> objects = listed(log, object, wake);
+        if (objects.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        for (TieredObject each : TierList.from(objects.get(), offset)) {
+            if (each.maxRecordTimestamp() >= timestamp) {
+                OptionalLong found = firstAtTime(log, each, Math.max(offset, each.from()), timestamp, wake);
+                if (found.isEmpty() || found.getAsLong() < each.end()) {
+                    return found;
+                }
+            }
+        }
+        return OptionalLong.of(object.end());
+    }
+
+    private static long firstAtTime(Footer footer, long offset, long timestamp) {
+        return footer.from(offset).stream()
+                .takeWhile(chunk -> chunk.maxTimestamp() < timestamp)
+                .mapToLong(Footer.Chunk::end)
+                .max()
+                .orElse(offset);
+    }
+
+    @Override
+    public Optional<List<TieredObject>> listed(TierLog log, TieredObject index, Runnable wake) {
+        return value(indexOf(log, index), wake).map(Index::objects);
+    }
+
+    private <T> Optional<T> value(Part<T> part, Runnable wake) {
+        return cache.get(part, wake).map(lease -> {
+            lease.close();
+            return lease.value();
+        });
+    }
+
+    @Override
+    public void readAhead(TierLog log, List<TieredObject> objects, long offset, long end) {
+        int chunks = 0;
+        for (TieredObject object : withBatches(log, objects, offset, end)) {
+            Optional<Footer> footer = cache.ahead(footerOf(log, object));
+            List<Footer.Chunk> next = footer.map(known -> known.from(offset)).orElse(List.of());
+            for (Footer.Chunk chunk : next.subList(0, Math.clamp(CHUNKS_AHEAD - chunks, 0, next.size()))) {
+                var _ = cache.ahead(batchesOf(log, object, chunk));
+            }
+            chunks += Math.max(1, next.size());
+            if (chunks >= 2 * CHUNKS_AHEAD) { // footers come earlier than their chunks
+                return;
+            }
+        }
+    }
+
+    /** The next objects with batches, as far as their indexes are in memory. */
+    private List<TieredObject> withBatches(TierLog log, List<TieredObject> objects, long offset, long end) {
+        List<TieredObject> next = new ArrayList<>();
+        for (TieredObject object : objects) {
+            Optional<List<TieredObject>> listed = next.size() >= 2 * CHUNKS_AHEAD || object.from() >= end
+                    ? Optional.empty()
+                    : object.isIndex()
+                            ? cache.ahead(indexOf(log, object)).map(Index::objects)
+                            : Optional.of(List.of(object));
+            if (listed.isEmpty()) {
+                break;
+            }
+            TierList.from(listed.get(), offset).stream()
+                    .filter(each -> each.from() < end)
+                    .forEach(next::add);
+        }
+        return next;
+    }
+
+    private Part<Index> indexOf(TierLog log, TieredObject index) {
+        return part(
+                new Name(log, index.id(), FOOTER),
+                Index.class,
+                (long) PARSED * index.size(),
+                () -> new Index(store.listed(log, index)));
+    }
+
+    private Part<Footer> footerOf(TierLog log, TieredObject object) {
+        return part(
+                new Name(log, object.id(), FOOTER),
+                Footer.class,
+                (long) PARSED * TierStore.footerBytes(object),
+                () -> store.footer(log, object));
+    }
+
+    private Part<ByteBuffer> batchesOf(TierLog log, TieredObject object, Footer.Chunk chunk) {
+        return part(
+                new Name(log, object.id(), chunk.position()),
+                ByteBuffer.class,
+                chunk.size(),
+                () -> store.batches(log, object, chunk));
+    }
+
+    private <T> Part<T> part(Name name, Class<T> type, long bytes, DownloadCache.Download<T> download) {
+        return new Part<>(name, type, bytes + ENTRY_BYTES, name.position() != FOOTER, () -> reported(name, download));
+    }
+
+    /** The store's own messages have its URL, which a reader need not know. */
+    private <T> T reported(Name name, DownloadCache.Download<T> download) throws InterruptedException {
+        try {
+            T value = download.run();
+            problems.succeeded(Problems.Work.READ, name.log(), "");
+            problems.succeeded(Problems.Work.READ, name.log(), name.toString());
+            return value;
+        } catch (BadObjectException e) {
+            String message = String.valueOf(e.getMessage());
+            problems.failed(Problems.Work.READ, name.log(), name.toString(), message);
+            throw new RequestException(ErrorCode.STORAGE_ERROR, message);
+        } catch (ObjectStoreException e) {
+            problems.failed(Problems.Work.READ, name.log(), "", String.valueOf(e.getMessage()));
+            throw new RequestException(
+                    ErrorCode.STORAGE_ERROR,
+                    "the records are in tiered storage, and the object store fails; 'gokafka status' tells why");
+        }
+    }
+}

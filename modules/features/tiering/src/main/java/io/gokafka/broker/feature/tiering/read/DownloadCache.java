@@ -1,0 +1,285 @@
+package io.gokafka.broker.feature.tiering.read;
+
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parts of objects in memory, and their downloads.
+ *
+ * <p>Downloads that readers wait for begin in their order, when there is memory. A part that a reader has asked for stays until that reader has
+ * finished the part or is gone. Otherwise many readers would push out each other's parts before any part is read. Reading ahead only takes
+ * memory that nobody waits for.
+ *
+ * <p>Threading: safe for use by several threads; no method waits.
+ */
+final class DownloadCache {
+    private static final int MAX_DOWNLOADS = 32;
+    private static final int MAX_DOWNLOADS_AHEAD = 24;
+    private static final int MAX_WAITING = 20_000;
+
+    /** A reader that has not asked for so long is taken for gone. */
+    private static final long READER_GONE = Duration.ofSeconds(4).toNanos();
+
+    private static final long KEPT = Duration.ofSeconds(30).toNanos();
+    private static final long RETRY_PAUSE = Duration.ofSeconds(1).toNanos();
+
+    /** Downloads a part; blocks. Fails with {@link RequestException}. */
+    interface Download<T> {
+        T run() throws InterruptedException;
+    }
+
+    /**
+     * A part of an object.
+     *
+     * @param name equal for equal parts
+     * @param bytes of memory
+     * @param hasBatches false for a footer or an index
+     */
+    record Part<T>(Object name, Class<T> type, long bytes, boolean hasBatches, Download<T> download) {}
+
+    private enum State {
+        WAITING,
+        DOWNLOADING,
+        LOADED,
+        FAILED
+    }
+
+    private static final class Entry {
+        final Part<?> part;
+        final Set<Runnable> wakes = new LinkedHashSet<>();
+        State state = State.WAITING;
+
+        @Nullable Object value;
+        /** Stays during the next download, so that each reader learns the reason. */
+        @Nullable RequestException failure;
+
+        long failedAt;
+        long askedAt;
+        int leases;
+        boolean isAsked;
+        boolean isFinished;
+
+        Entry(Part<?> part, long now) {
+            this.part = part;
+            this.askedAt = now;
+        }
+    }
+
+    /** Keeps a part in memory until {@link #close}. For one thread at a time. */
+    final class Lease<T> implements AutoCloseable {
+        private final Entry entry;
+        private final T value;
+        private boolean finishes;
+        private boolean isClosed;
+
+        private Lease(Entry entry, T value) {
+            this.entry = entry;
+            this.value = value;
+        }
+
+        T value() {
+            return value;
+        }
+
+        /** Lets the part go first when memory is needed. */
+        void finish() {
+            finishes = true;
+        }
+
+        @Override
+        public void close() {
+            synchronized (DownloadCache.this) {
+                if (!isClosed) {
+                    isClosed = true;
+                    entry.leases--;
+                    entry.isFinished |= finishes;
+                    beginWaiting();
+                }
+            }
+        }
+    }
+
+    private final MemoryBudget memory;
+    private final Executor threads;
+    private final LongSupplier nanos;
+
+    /** The part that was used last comes last. */
+    private final Map<Object, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Set<Entry> waiting = new LinkedHashSet<>();
+    private int downloads;
+
+    /** {@code threads} runs each download on another thread. */
+    DownloadCache(MemoryBudget memory, Executor threads, LongSupplier nanos) {
+        this.memory = memory;
+        this.threads = threads;
+        this.nanos = nanos;
+    }
+
+    /**
+     * The part, if it is in memory. Otherwise its download begins, and {@code wake} runs when the caller should ask again.
+     *
+     * @throws RequestException of the last download, until a later download succeeds
+     */
+    synchronized <T> Optional<Lease<T>> get(Part<T> part, Runnable wake) {
+        long now = nanos.getAsLong();
+        Entry entry = entries.get(part.name());
+        if (entry == null) {
+            if (waiting.size() >= MAX_WAITING) {
+                throw new RequestException(ErrorCode.OVERLOADED, "too many reads wait for the object store; try later");
+            }
+            entry = new Entry(part, now);
+            entries.put(part.name(), entry);
+        }
+        entry.askedAt = now;
+        entry.isAsked = true;
+        entry.isFinished = false;
+        if (entry.value != null) {
+            entry.leases++;
+            return Optional.of(new Lease<>(entry, part.type().cast(entry.value)));
+        }
+        entry.wakes.add(wake);
+        RequestException failure = entry.failure;
+        if (entry.state == State.WAITING || (entry.state == State.FAILED && now - entry.failedAt >= RETRY_PAUSE)) {
+            entry.state = State.WAITING;
+            waiting.add(entry);
+            beginWaiting();
+        }
+        if (failure != null) {
+            throw new RequestException(failure.failure());
+        }
+        return Optional.empty();
+    }
+
+    /** The part, if it is in memory. Otherwise its download begins if a quarter of the memory stays free for readers that wait. */
+    synchronized <T> Optional<T> ahead(Part<T> part) {
+        Entry known = entries.get(part.name());
+        if (known != null) {
+            return Optional.ofNullable(known.value).map(part.type()::cast);
+        }
+        long needed = part.bytes() + memory.limit() / 4;
+        if (waiting.isEmpty() && downloads < MAX_DOWNLOADS_AHEAD && makeRoom(needed, this::isUnwanted)) {
+            Entry entry = new Entry(part, nanos.getAsLong());
+            entries.put(part.name(), entry);
+            begin(entry);
+        }
+        return Optional.empty();
+    }
+
+    private void beginWaiting() {
+        for (Iterator<Entry> first = waiting.iterator(); first.hasNext() && downloads < MAX_DOWNLOADS; ) {
+            Entry entry = first.next();
+            long bytes = entry.part.bytes();
+            boolean fits = makeRoom(bytes, this::isUnwanted)
+                    || makeRoom(bytes, other -> !other.isAsked)
+                    || makeRoom(bytes, other -> !other.part.hasBatches() && holdsNoBatches())
+                    || memory.used() == 0;
+            if (!fits) {
+                return;
+            }
+            first.remove();
+            begin(entry);
+        }
+    }
+
+    /** Batches leave soon by themselves. Only then would footers block the downloads for ever. */
+    private boolean holdsNoBatches() {
+        return downloads == 0
+                && entries.values().stream().noneMatch(each -> each.part.hasBatches() && each.value != null);
+    }
+
+    private boolean isUnwanted(Entry entry) {
+        return entry.isFinished || nanos.getAsLong() - entry.askedAt > READER_GONE;
+    }
+
+    /** Drops the oldest parts that may go, until some bytes are free. */
+    private boolean makeRoom(long bytes, Predicate<Entry> mayGo) {
+        for (Iterator<Entry> oldest = entries.values().iterator(); memory.available() < bytes && oldest.hasNext(); ) {
+            Entry entry = oldest.next();
+            if (entry.state == State.LOADED && entry.leases == 0 && mayGo.test(entry)) {
+                oldest.remove();
+                memory.giveBack(entry.part.bytes());
+            }
+        }
+        return memory.available() >= bytes;
+    }
+
+    private void begin(Entry entry) {
+        memory.add(entry.part.bytes());
+        entry.state = State.DOWNLOADING;
+        downloads++;
+        threads.execute(() -> download(entry));
+    }
+
+    private void download(Entry entry) {
+        Object value = null;
+        RequestException failure = new RequestException(
+                ErrorCode.UNAVAILABLE, "the download from the object store was stopped; try again");
+        try {
+            value = entry.part.download().run();
+        } catch (RequestException e) {
+            failure = e;
+        } catch (InterruptedException _) {
+            // The broker stops.
+        } finally {
+            end(entry, value, failure).forEach(Runnable::run);
+        }
+    }
+
+    private synchronized List<Runnable> end(Entry entry, @Nullable Object value, RequestException otherwise) {
+        long now = nanos.getAsLong();
+        downloads--;
+        entry.value = value;
+        entry.state = value == null ? State.FAILED : State.LOADED;
+        entry.failure = value == null ? otherwise : null;
+        entry.failedAt = now;
+        entry.askedAt = now;
+        if (value == null) {
+            memory.giveBack(entry.part.bytes());
+        }
+        beginWaiting();
+        List<Runnable> wakes = List.copyOf(entry.wakes);
+        entry.wakes.clear();
+        return wakes;
+    }
+
+    /** Drops what nobody has asked for lately, and begins the downloads that fit then. Call this about once a second. */
+    void expire() {
+        dropOld().forEach(Runnable::run);
+    }
+
+    private synchronized List<Runnable> dropOld() {
+        long now = nanos.getAsLong();
+        List<Runnable> wakes = new ArrayList<>();
+        for (Iterator<Entry> each = entries.values().iterator(); each.hasNext(); ) {
+            Entry entry = each.next();
+            long idle = now - entry.askedAt;
+            if (entry.state == State.WAITING && idle > READER_GONE / 2) {
+                wakes.addAll(entry.wakes); // a reader that still waits asks again, and keeps its place
+            }
+            if (entry.state != State.DOWNLOADING
+                    && entry.leases == 0
+                    && idle > (entry.state == State.WAITING ? READER_GONE : KEPT)) {
+                each.remove();
+                waiting.remove(entry);
+                memory.giveBack(entry.state == State.LOADED ? entry.part.bytes() : 0);
+            }
+        }
+        beginWaiting();
+        return wakes;
+    }
+}

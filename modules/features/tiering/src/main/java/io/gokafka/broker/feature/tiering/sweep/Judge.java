@@ -1,0 +1,70 @@
+package io.gokafka.broker.feature.tiering.sweep;
+
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.api.request.TieredObject;
+import io.gokafka.broker.tier.ObjectName;
+import io.gokafka.broker.tier.TierList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Judges the objects that a store has of one partition, by the committed state of a proven leader. Pure.
+ *
+ * @param term the leader's
+ * @param terms where the terms of the partition's log begin
+ * @param agreedTerm an operator has agreed to the recoveries before this term
+ */
+record Judge(TierList list, long logStart, long term, List<TierList.Term> terms, long agreedTerm) {
+    /** What is known of an object. */
+    enum Verdict {
+        /** The list has the object, or may get it. */
+        NEEDED,
+        /** The list will never have the object. */
+        UNLISTED,
+        /** The object is in the range of an index. It is needed if that index lists it, and unlisted otherwise. */
+        ASK_INDEX
+    }
+
+    Verdict verdictOn(ObjectName object) {
+        if (object.end() <= logStart || object.term() > term) {
+            return Verdict.UNLISTED;
+        }
+        if (object.term() == term && object.number() >= list.changes()) {
+            return Verdict.NEEDED; // its change may still be committed
+        }
+        if (object.isIndex() && object.from() <= logStart) {
+            return Verdict.NEEDED; // the leader has opened this index, and a replica that is behind may still list it
+        }
+        Optional<TieredObject> listed = listedAt(object);
+        if (listed.filter(each -> each.id() == object.id()).isPresent()) {
+            return Verdict.NEEDED;
+        }
+        return listed.filter(TieredObject::isIndex).isPresent() && !object.isIndex()
+                ? Verdict.ASK_INDEX
+                : Verdict.UNLISTED;
+    }
+
+    /** The listed object that has an object's last offset. */
+    Optional<TieredObject> listedAt(ObjectName object) {
+        return list.from(object.end() - 1).stream().findFirst();
+    }
+
+    /**
+     * Whether an object shows that the log may have lost committed records. An unclean election and a recovery skip many terms. Restored data
+     * directories skip none, but a leader uploads only committed records, so no later term begins within its objects.
+     */
+    boolean showsRecovery(ObjectName object) {
+        if (ReplicaGroup.wasLedAloneBetween(Math.max(object.term(), agreedTerm), term)) {
+            return true;
+        }
+        return object.term() >= agreedTerm
+                && (object.term() > term
+                        || terms.stream()
+                                .anyMatch(later -> later.term() > object.term() && later.offset() < object.end()));
+    }
+
+    /** How many objects the list needs in the store. */
+    long listedObjects() {
+        return list.objects().stream().mapToLong(each -> 1 + each.objects()).sum();
+    }
+}

@@ -1,0 +1,116 @@
+package io.gokafka.broker.feature.tiering.sweep;
+
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ResumeTierDeletion;
+import io.gokafka.broker.feature.tiering.store.Problems;
+import io.gokafka.broker.feature.tiering.store.TierStore;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.tier.TierLog;
+import io.gokafka.broker.topic.Tiering;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Sweeps the store now and then while this broker leads the metadata.
+ *
+ * <p>Threading: one worker calls {@link #pass}; the other methods are for any thread.
+ */
+public final class SweepJob {
+    private static final System.Logger LOG = System.getLogger(SweepJob.class.getName());
+
+    /** The pause grows by this time for each request of a listing, which bounds the bill of a large store. */
+    private static final Duration PAUSE_FOR_A_LIST = Duration.ofSeconds(1);
+
+    /** A new leader soon shows whether an operator is needed, once the partitions have their leaders. */
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
+
+    /** Stands for all partitions in a problem. */
+    private static final TierLog WHOLE_STORE = new TierLog(new UUID(0, 0), 0);
+
+    private final ClusterCaller cluster;
+    private final TierStore store;
+    private final Problems problems;
+    private final Duration interval;
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private long term = -1;
+    private volatile long nextSweep;
+    private volatile int heldPartitions;
+
+    /** Starts nothing. */
+    public SweepJob(ClusterCaller cluster, TierStore store, Problems problems, Duration interval) {
+        this.cluster = cluster;
+        this.store = store;
+        this.problems = problems;
+        this.interval = interval;
+    }
+
+    /** In how many partitions the last sweep has left the deletion to an operator; 0 unless this broker leads the metadata. */
+    public int heldPartitions() {
+        return cluster.leads() ? heldPartitions : 0;
+    }
+
+    /** Sweeps if that is due. */
+    public void pass() throws InterruptedException {
+        long now = cluster.term();
+        if (!cluster.leads() || !cluster.image().level().includes(FeatureLevel.TIERING)) {
+            return;
+        }
+        if (now != term) {
+            term = now;
+            nextSweep = System.nanoTime() + Math.min(interval.toNanos(), FIRST_PAUSE.toNanos());
+        }
+        if (System.nanoTime() - nextSweep >= 0) {
+            lock.lockInterruptibly();
+            try {
+                sweep(new Sweep(cluster, store, problems, now));
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    private void sweep(Sweep sweep) throws InterruptedException {
+        try {
+            int held = sweep.delete();
+            if (held > heldPartitions) {
+                LOG.log(Level.WARNING, heldSentence(held));
+            }
+            heldPartitions = held;
+            problems.succeeded(Problems.Work.DELETION, WHOLE_STORE, "");
+        } catch (ObjectStoreException e) {
+            if (cluster.image().topics().values().stream().anyMatch(topic -> Tiering.isOnIn(topic.configs()))) {
+                problems.failed(Problems.Work.DELETION, WHOLE_STORE, "", String.valueOf(e.getMessage()));
+            }
+        } catch (RequestException e) {
+            LOG.log(Level.DEBUG, "the tiered objects stay for now: {0}", e.getMessage());
+        }
+        nextSweep = System.nanoTime()
+                + Math.max(
+                        interval.toNanos(),
+                        PAUSE_FOR_A_LIST.multipliedBy(sweep.lists()).toNanos());
+    }
+
+    /** What an operator is told of partitions whose deletion waits. */
+    public static String heldSentence(int partitions) {
+        return "After a recovery, no tiered object is deleted in " + partitions
+                + (partitions == 1 ? " partition" : " partitions")
+                + ". The objects may have records that the logs have lost. Run 'gokafka tiering resume-deletion' when those records may go.";
+    }
+
+    /** See {@link ResumeTierDeletion}. For the metadata's leader; blocks, and fails with {@link ObjectStoreException} too. */
+    public int resume() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            int partitions = new Sweep(cluster, store, problems, cluster.term()).agree();
+            heldPartitions = 0;
+            nextSweep = System.nanoTime();
+            return partitions;
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.gokafka.broker.feature.tiering.upload;
+
+import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.objects.ObjectStoreException;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.feature.tiering.store.BadObjectException;
+import io.gokafka.broker.feature.tiering.store.Problems;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.PartitionTier;
+import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.tier.TierList;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The work of one replica for tiered storage. A step that fails keeps no other step from running.
+ *
+ * <p>Threading: the job's thread calls {@link #beginIfDue}, and the steps then run on one other thread. {@link #lag} is for any thread.
+ */
+final class PartitionWork {
+    private static final System.Logger LOG = System.getLogger(PartitionWork.class.getName());
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+
+    private final UploadParts parts;
+    private final Partition partition;
+    private volatile @Nullable LeaderSteps leader;
+    private @Nullable Thread thread;
+    private long freedBelow;
+    private boolean hasProblem;
+    private Duration pause = Duration.ZERO;
+    private long nextTry = System.nanoTime();
+
+    PartitionWork(UploadParts parts, Partition partition) {
+        this.parts = parts;
+        this.partition = partition;
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    /** See {@link LeaderSteps#lag}. */
+    Duration lag() {
+        LeaderSteps steps = leader;
+        return steps == null ? Duration.ZERO : steps.lag();
+    }
+
+    void beginIfDue() {
+        if ((thread != null && thread.isAlive()) || System.nanoTime() - nextTry < 0) {
+            return;
+        }
+        List<UploadParts.Step> steps = due();
+        if (steps.isEmpty()) {
+            succeeded();
+        } else {
+            thread = Thread.ofVirtual().name("tiering-" + partition.name()).start(() -> run(steps));
+        }
+    }
+
+    private List<UploadParts.Step> due() {
+        Replica replica = partition.replica();
+        List<UploadParts.Step> steps = new ArrayList<>();
+        TierList list = partition.tier().list();
+        if (replica.takesPart() && list.localStart() > Math.max(freedBelow, list.start())) {
+            steps.add(() -> UploadParts.withPermit(parts.smallCalls(), this::free));
+        }
+        long term = replica.role().term();
+        LeaderSteps known = leader;
+        try {
+            if (!replica.isLeaderReady() || !replica.hasBegun()) {
+                known = null;
+            } else if (known == null || known.term() != term) {
+                known = new LeaderSteps(parts, partition, term);
+            }
+            leader = known;
+            steps.addAll(known == null ? List.of() : known.due());
+        } catch (StorageException | IllegalStateException _) {
+            // The log is closed or has failed, which its replica reports.
+        }
+        return steps;
+    }
+
+    /** A broker that does not see the leader's objects keeps its records. */
+    private void free() throws InterruptedException {
+        PartitionTier tier = partition.tier();
+        TierList list = tier.list();
+        if (list.localStart() > list.start()) {
+            parts.store().require(tier.log(), list.from(list.localStart() - 1).getFirst());
+            tier.freeBelow(list.localStart());
+            freedBelow = list.localStart();
+        }
+    }
+
+    private void run(List<UploadParts.Step> first) {
+        try {
+            for (List<UploadParts.Step> steps = first; !steps.isEmpty(); steps = due()) {
+                int failures = 0;
+                for (UploadParts.Step step : steps) {
+                    failures += attempt(step) ? 0 : 1;
+                }
+                if (failures == steps.size()) {
+                    pause = Collections.min(List.of(pause.multipliedBy(2).plus(FIRST_PAUSE), LONGEST_PAUSE));
+                    nextTry = System.nanoTime() + pause.toNanos();
+                    return;
+                }
+                if (failures == 0) {
+                    succeeded();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void succeeded() {
+        if (hasProblem) {
+            parts.problems().succeeded(Problems.Work.UPLOAD, partition.tier().log(), "");
+        }
+        pause = Duration.ZERO;
+        hasProblem = false;
+    }
+
+    private boolean attempt(UploadParts.Step step) throws InterruptedException {
+        try {
+            step.run();
+            return true;
+        } catch (ObjectStoreException | BadObjectException e) {
+            hasProblem = true;
+            parts.problems().failed(Problems.Work.UPLOAD, partition.tier().log(), "", String.valueOf(e.getMessage()));
+        } catch (CorruptLogException damage) {
+            partition.replica().fail(damage);
+        } catch (RequestException | ConsensusException | StorageException | IllegalStateException e) {
+            LOG.log(Level.DEBUG, "tiering of {0} waits: {1}", partition.name(), e.getMessage());
+        }
+        return false;
+    }
+}

@@ -1,0 +1,66 @@
+package io.gokafka.broker.feature.tiering.upload;
+
+import io.gokafka.broker.feature.tiering.store.ObjectBuilder;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.PartitionTier;
+import io.gokafka.broker.topic.TopicConfig;
+import java.time.Duration;
+
+/**
+ * Decides when a leader uploads. An object is full, or its records have waited long enough, or something waits for the object. For one term of
+ * one partition, and for one thread at a time.
+ */
+final class UploadClock {
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
+
+    /** No setting makes a partition upload small objects more often. */
+    private static final Duration MIN_WAIT = Duration.ofSeconds(1);
+
+    private final Partition partition;
+    private long pendingBytes;
+    private long countedBytes;
+    private long pendingSince = System.nanoTime();
+
+    UploadClock(Partition partition) {
+        this.partition = partition;
+        this.countedBytes = partition.tier().committedBytes();
+        this.pendingBytes = partition.tier().pending().bytes();
+    }
+
+    boolean isDue() {
+        PartitionTier tier = partition.tier();
+        TopicConfig config = partition.config();
+        long counted = tier.committedBytes();
+        pendingBytes += counted - countedBytes;
+        countedBytes = counted;
+        long next = tier.nextOffset();
+        long stable = partition.reader().lastStableOffset();
+        if (next >= stable) {
+            pendingSince = System.nanoTime();
+            return false;
+        }
+        Duration waited = Duration.ofNanos(System.nanoTime() - pendingSince);
+        if (pendingBytes >= ObjectBuilder.MAX_BYTES || tier.isUploadWanted() || waited.compareTo(MAX_WAIT) >= 0) {
+            return true;
+        }
+        return waited.compareTo(MIN_WAIT) >= 0
+                && (waited.compareTo(config.log().segmentAge()) >= 0
+                        || tier.pending().beginsInClosedSegment()
+                        || tier.localStartBy(config, stable) > next);
+    }
+
+    /** Notes a listed object. The count of bytes begins as an estimate, and is exact once no record is left. */
+    void uploaded(long bytes) {
+        PartitionTier tier = partition.tier();
+        if (tier.nextOffset() >= partition.reader().highWatermark()) {
+            countedBytes = tier.committedBytes();
+            pendingBytes = 0;
+        } else {
+            pendingBytes = bytes < ObjectBuilder.MAX_BYTES / 2
+                    ? Math.min(pendingBytes - bytes, tier.pending().bytes())
+                    : pendingBytes - bytes;
+        }
+        pendingBytes = Math.max(0, pendingBytes);
+        pendingSince = System.nanoTime();
+    }
+}

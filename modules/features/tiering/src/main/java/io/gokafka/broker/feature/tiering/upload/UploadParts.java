@@ -1,0 +1,52 @@
+package io.gokafka.broker.feature.tiering.upload;
+
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.broker.feature.tiering.store.ObjectBuilder;
+import io.gokafka.broker.feature.tiering.store.Problems;
+import io.gokafka.broker.feature.tiering.store.TierStore;
+import io.gokafka.broker.request.ClusterCaller;
+import java.util.concurrent.Semaphore;
+
+/**
+ * What the uploads of one broker share. Safe for use by several threads.
+ *
+ * @param uploads one permit for each running upload, which bounds the memory
+ * @param smallCalls one permit for each other running call of the store
+ */
+record UploadParts(
+        ClusterCaller cluster,
+        TierStore store,
+        Problems problems,
+        WriteGate gate,
+        Semaphore uploads,
+        Semaphore smallCalls,
+        MemoryBudget memory) {
+    private static final int SMALL_CALLS = 8;
+
+    /** A blocking step. */
+    interface Step {
+        void run() throws InterruptedException;
+    }
+
+    static UploadParts of(ClusterCaller cluster, TierStore store, Problems problems) {
+        int uploads = Math.clamp(MemoryAccount.HEAP.partOfHeap(12) / ObjectBuilder.MAX_BYTES, 2, 12);
+        return new UploadParts(
+                cluster,
+                store,
+                problems,
+                new WriteGate(store.shared()),
+                new Semaphore(uploads, true),
+                new Semaphore(SMALL_CALLS, true),
+                MemoryAccount.HEAP.pooled("tiered-uploads", (long) uploads * ObjectBuilder.MAX_BYTES));
+    }
+
+    static void withPermit(Semaphore permits, Step step) throws InterruptedException {
+        permits.acquire();
+        try {
+            step.run();
+        } finally {
+            permits.release();
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.dynamic.DynamicSettings;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.Tiering;
+import io.gokafka.broker.topic.TopicConfig;
+import java.util.Map;
+import java.util.Optional;
+
+/** Refuses settings of tiered storage that would not work, or would delete records by surprise. Pure; errors are {@link RequestException}. */
+public final class TieringRules {
+    private TieringRules() {}
+
+    /** Checks the settings of a topic. A topic that is not tiered may have any local retention. */
+    static void check(Map<String, String> configs, FeatureLevel level) {
+        if (Tiering.isOnIn(configs)) {
+            level.require(FeatureLevel.TIERING, "tiered topics");
+            localProblem(configs).ifPresent(problem -> {
+                throw invalid(problem);
+            });
+        }
+    }
+
+    /** Checks a change of a topic's settings. A new topic had no settings before. */
+    static void checkChange(Map<String, String> before, Map<String, String> after, boolean hasStore) {
+        boolean wasOn = Tiering.isOnIn(before);
+        if (!wasOn && Tiering.isOnIn(after) && !hasStore) {
+            throw invalid(
+                    "tiered storage needs an object store: set object-store on every broker, as s3://BUCKET/PREFIX or file:///FOLDER");
+        }
+        if (wasOn && !Tiering.isOnIn(after) && !of(after).deletesOnDisable()) {
+            throw invalid("switching " + Tiering.ENABLE + " off deletes the records that have left the disks: add "
+                    + Tiering.DELETE_ON_DISABLE + "=true to delete them, or keep them and stop the uploads by "
+                    + Tiering.COPY_DISABLE + "=true");
+        }
+    }
+
+    /** The settings of tiered storage among a topic's settings. */
+    public static Tiering of(Map<String, String> configs) {
+        return DynamicSettings.USUAL_TOPIC.with(configs).tiering();
+    }
+
+    /** Why a tiered topic's local retention does not fit its retention. A retention that the topic does not set differs between brokers. */
+    public static Optional<String> localProblem(Map<String, String> configs) {
+        TopicConfig config = DynamicSettings.USUAL_TOPIC.with(configs);
+        TopicConfig.Retention local = config.tiering().local();
+        return localProblem(
+                        configs,
+                        "retention.ms",
+                        local.maxAgeMillis(),
+                        config.retention().maxAgeMillis())
+                .or(() -> localProblem(
+                        configs,
+                        "retention.bytes",
+                        local.maxBytes(),
+                        config.retention().maxBytes()));
+    }
+
+    private static Optional<String> localProblem(Map<String, String> configs, String name, long local, long whole) {
+        if (local == Tiering.AS_RETENTION || local == whole) {
+            return Optional.empty();
+        }
+        if (of(configs).isCopyDisabled()) {
+            return Optional.of("with " + Tiering.COPY_DISABLE + "=true no record leaves the disks early: set local."
+                    + name + "=-2");
+        }
+        boolean isAbove =
+                whole != TopicConfig.Retention.FOREVER && (local == TopicConfig.Retention.FOREVER || local > whole);
+        return isAbove && configs.containsKey(name)
+                ? Optional.of("topic setting 'local." + name + "' is " + local + ", more than '" + name + "', which is "
+                        + whole + ": lower the first or raise the second")
+                : Optional.empty();
+    }
+
+    private static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_CONFIG, message);
+    }
+}

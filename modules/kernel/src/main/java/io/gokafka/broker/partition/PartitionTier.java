@@ -1,0 +1,175 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.api.storage.LogSegment;
+import io.gokafka.broker.tier.AbortedRange;
+import io.gokafka.broker.tier.TierChange;
+import io.gokafka.broker.tier.TierCodec;
+import io.gokafka.broker.tier.TierList;
+import io.gokafka.broker.tier.TierLog;
+import io.gokafka.broker.topic.TopicConfig;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * What the feature tiering does in one partition. The leader reads batches for uploads and changes the list; each replica frees its own disk.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+public final class PartitionTier {
+    /**
+     * What belongs into an object beside its batches.
+     *
+     * @param end the offset after the object's range
+     * @param aborted the aborted transactions that have a batch in the range, by their first offsets
+     */
+    public record Cut(long end, List<TierList.Term> terms, List<AbortedRange> aborted) {}
+
+    /**
+     * What is not uploaded yet.
+     *
+     * @param bytes an estimate
+     * @param beginsInClosedSegment whether the storage has begun a new segment since the first of these records
+     */
+    public record Pending(long bytes, boolean beginsInClosedSegment) {}
+
+    private final Replica replica;
+    private final StateTracker tracker;
+    private final PartitionReader reader;
+    private final RecordDeletion deletion;
+    private final LogTrim trim;
+    private final InstantSource clock;
+    private final CommittedBatches batches;
+    private volatile long wantedEnd;
+
+    PartitionTier(
+            Replica replica,
+            StateTracker tracker,
+            PartitionReader reader,
+            RecordDeletion deletion,
+            LogTrim trim,
+            InstantSource clock) {
+        this.replica = replica;
+        this.tracker = tracker;
+        this.reader = reader;
+        this.deletion = deletion;
+        this.trim = trim;
+        this.clock = clock;
+        this.batches = new CommittedBatches(replica);
+    }
+
+    /** The partition's place in the object store. */
+    public TierLog log() {
+        return reader.tier().log();
+    }
+
+    /** The objects, by the committed entries; cheap. */
+    public TierList list() {
+        return tracker.tier();
+    }
+
+    /** The first offset that is not uploaded. */
+    public long nextOffset() {
+        return Math.max(list().end(), tracker.logStart());
+    }
+
+    /** See {@link Pending}. */
+    public Pending pending() {
+        List<LogSegment> segments =
+                TierSegments.from(nextOffset(), replica.log().segments());
+        return new Pending(
+                segments.stream().mapToLong(LogSegment::sizeInBytes).sum(),
+                !segments.isEmpty() && !segments.getFirst().active());
+    }
+
+    /** A count that grows with the bytes of each commit; cheap. */
+    public long committedBytes() {
+        return tracker.committedBytes();
+    }
+
+    /** Asks for the upload of all records that are stable now, also into a small object. */
+    public void wantUpload() {
+        wantedEnd = reader.lastStableOffset();
+    }
+
+    /** Whether records that {@link #wantUpload} has asked for are not uploaded yet. */
+    public boolean isUploadWanted() {
+        return wantedEnd > nextOffset();
+    }
+
+    /** The size of the batch that has an offset. Blocks. */
+    public int batchBytesAt(long offset) {
+        return batches.sizeAt(offset);
+    }
+
+    /**
+     * Reads batches for an object, up to the last stable offset. So the outcome of each of their transactions is known. Blocks; fails with
+     * {@code NO_LEADER} when the log has changed.
+     *
+     * @param from below the last stable offset, and not below the list's end
+     * @param maxBytes is exceeded only by a first batch
+     * @param each gets the batches that have records
+     */
+    public Cut read(long from, int maxBytes, Consumer<RecordBatch> each) {
+        long compactedAway = tracker.compactedAwayBelow();
+        List<TierList.Term> terms = new ArrayList<>();
+        Set<Long> abortMarkers = new HashSet<>();
+        long end = batches.read(from, reader.lastStableOffset(), maxBytes, batch -> {
+                    if (terms.isEmpty() || terms.getLast().term() != batch.leaderEpoch()) {
+                        terms.add(new TierList.Term(batch.leaderEpoch(), batch.baseOffset()));
+                    }
+                    if (batch.isControl()
+                            && TransactionMarker.of(batch)
+                                    .filter(marker -> !marker.commits())
+                                    .isPresent()) {
+                        abortMarkers.add(batch.baseOffset());
+                    }
+                    each.accept(batch);
+                })
+                .end();
+        // A transaction whose marker an earlier compaction has removed has no records either.
+        List<AbortedRange> aborted = tracker.transactions().aborted(from, end).stream()
+                .filter(one -> one.markerOffset() >= end || abortMarkers.contains(one.markerOffset()))
+                .map(one -> new AbortedRange(one.producerId(), one.firstOffset(), one.markerOffset()))
+                .sorted(Comparator.comparingLong(AbortedRange::firstOffset))
+                .toList();
+        if (end <= from || tracker.compactedAwayBelow() != compactedAway) {
+            throw batches.lost("its log has changed during the read");
+        }
+        return new Cut(end, terms.subList(Math.max(0, terms.size() - TierList.MAX_TERMS), terms.size()), aborted);
+    }
+
+    /** Proposes a change in a term of this leader. Completes with the commit; fails as {@link Replica#propose}. */
+    public CompletableFuture<?> propose(TierChange change, long term) {
+        return replica.propose(TierCodec.toBatch(change, clock.millis()), term).committed();
+    }
+
+    /** The offset below which local retention lets records leave the disks, if the records below {@code uploaded} are in the store. */
+    public long localStartBy(TopicConfig config, long uploaded) {
+        return deletion.localStart(config, reader.end(Isolation.READ_UNCOMMITTED), uploaded);
+    }
+
+    /** Frees this replica's records below the local start offset, up to an offset whose object this broker has found in the store. Blocks. */
+    public void freeBelow(long offset) {
+        trim.allowTiered(offset);
+        trim.run();
+    }
+
+    /** Where the terms of the whole partition begin. */
+    public List<TierList.Term> terms() {
+        return reader.terms();
+    }
+
+    /** Waits until this replica has proved that it leads, and knows all earlier commits. Throws {@code NO_LEADER} otherwise. */
+    public void proveLeadership() {
+        LeadershipProof.await(replica);
+    }
+}

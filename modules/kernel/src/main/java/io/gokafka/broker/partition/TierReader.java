@@ -1,0 +1,176 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatches;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.TieredObject;
+import io.gokafka.api.storage.LogSlice;
+import io.gokafka.broker.tier.TierLog;
+import io.gokafka.broker.tier.TieredReads;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Reads the records of one partition that are below its local start offset. The end of a download wakes the watchers of the high watermark.
+ *
+ * <p>Errors: those of {@link TieredReads}; {@code OFFSET_OUT_OF_RANGE} only for an offset that was deleted. Threading: safe for use by several
+ * threads.
+ */
+final class TierReader {
+    /** What a read has found. */
+    sealed interface Read {}
+
+    /** A download has begun. */
+    record Loading() implements Read {}
+
+    record Batches(TieredSlice slice) implements Read {}
+
+    /** There is no record up to an offset, which is at least the local start offset or the read's limit. */
+    record Gap(long end) implements Read {}
+
+    private final Replica replica;
+    private final LogView view;
+    private final TieredReads reads;
+    private final int partition;
+    private final AtomicLong wakeUps = new AtomicLong();
+    private final Runnable wake = this::wake;
+
+    TierReader(Replica replica, LogView view, TieredReads reads, int partition) {
+        this.replica = replica;
+        this.view = view;
+        this.reads = reads;
+        this.partition = partition;
+    }
+
+    TierLog log() {
+        return TierLog.of(replica.id(), partition);
+    }
+
+    private void wake() {
+        wakeUps.incrementAndGet();
+        replica.highWatermark().wakeAll();
+    }
+
+    /** A count that grows whenever a download has ended. */
+    long wakeUps() {
+        return wakeUps.get();
+    }
+
+    /** Reads from the first batch that has a record at an offset or later, up to a limit; at least one batch. Does not wait. */
+    Read read(long offset, long limit, int maxBytes) {
+        long at = offset;
+        while (at < Math.min(limit, view.localStart())) {
+            Optional<TieredReads.Chunk> loaded = chunk(at);
+            if (loaded.isEmpty()) {
+                return new Loading();
+            }
+            TieredReads.Chunk chunk = loaded.get();
+            Optional<TieredSlice> slice = Optional.empty();
+            try {
+                slice = cut(chunk, at, limit, maxBytes);
+            } finally {
+                if (slice.isEmpty()) {
+                    chunk.close();
+                }
+            }
+            if (slice.isPresent()) {
+                return new Batches(slice.get());
+            }
+            at = chunk.end();
+        }
+        return new Gap(at);
+    }
+
+    private static Optional<TieredSlice> cut(TieredReads.Chunk chunk, long offset, long limit, int maxBytes) {
+        int position = 0;
+        int size = 0;
+        long from = offset;
+        long end = offset;
+        for (RecordBatch batch : RecordBatches.in(chunk.batches())) {
+            if (size == 0
+                    && (batch.nextOffset() <= offset
+                            || (batch.baseOffset() < offset && !NextRecord.hasRecord(batch, offset)))) {
+                position += batch.sizeInBytes();
+                continue;
+            }
+            if (batch.nextOffset() > limit || (size > 0 && batch.sizeInBytes() > maxBytes - size)) {
+                break;
+            }
+            from = Math.min(from, batch.baseOffset());
+            end = batch.nextOffset();
+            size += batch.sizeInBytes();
+        }
+        return size == 0
+                ? Optional.empty()
+                : Optional.of(new TieredSlice(LogSlice.of(chunk.batches().slice(position, size)), chunk, from, end));
+    }
+
+    /** Notes that a reader gets a slice. A reader that has reached the end of a chunk probably wants the next chunks. */
+    void delivered(TieredSlice slice) {
+        if (slice.end() >= slice.chunk().end()) {
+            slice.chunk().finish();
+            reads.readAhead(log(), view.tier().from(slice.end()), slice.end(), view.localStart());
+        }
+    }
+
+    /** The chunk that has an offset; empty while the chunk is being downloaded. */
+    Optional<TieredReads.Chunk> chunk(long offset) {
+        return reads.chunk(log(), objectAt(offset), offset, wake);
+    }
+
+    /** See {@link TieredReads#firstAtTime}. Waits as {@link #await}. */
+    long firstAtTime(TieredObject object, long offset, long timestamp) {
+        return await(() -> reads.firstAtTime(log(), object, offset, timestamp, wake).stream()
+                .boxed()
+                .findAny());
+    }
+
+    /** The objects of an index. Waits as {@link #await}. */
+    List<TieredObject> listed(TieredObject index) {
+        return await(() -> reads.listed(log(), index, wake));
+    }
+
+    /** The listed object that has an offset below the local start offset. */
+    TieredObject objectAt(long offset) {
+        List<TieredObject> objects = view.tier().from(offset);
+        if (!objects.isEmpty() && objects.getFirst().from() <= offset) {
+            return objects.getFirst();
+        }
+        throw offset < view.committedLogStart()
+                ? new RequestException(
+                        ErrorCode.OFFSET_OUT_OF_RANGE, "offset " + offset + " is out of range: the record was deleted")
+                : new RequestException(
+                        ErrorCode.NO_LEADER, "this replica does not know where offset " + offset + " is; try again");
+    }
+
+    /** Repeats an attempt after each download. Throws {@link #stillLoading} after {@link PartitionReader#LOAD_TIMEOUT}. */
+    <T> T await(Supplier<Optional<T>> attempt) {
+        long deadline = System.nanoTime() + PartitionReader.LOAD_TIMEOUT.toNanos();
+        WakeUp wakeUp = new WakeUp();
+        Runnable watcher = wakeUp::wake;
+        replica.highWatermark().add(watcher);
+        try {
+            do {
+                wakeUp.reset();
+                Optional<T> result = attempt.get();
+                if (result.isPresent()) {
+                    return result.get();
+                }
+            } while (deadline - System.nanoTime() > 0 && wakeUp.await(deadline));
+            throw stillLoading();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker stopped working on the request");
+        } finally {
+            replica.highWatermark().remove(watcher);
+        }
+    }
+
+    static RequestException stillLoading() {
+        return new RequestException(
+                ErrorCode.OVERLOADED, "the records have not come from the object store yet; try again");
+    }
+}

@@ -1,0 +1,49 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.api.storage.LogSegment;
+import io.gokafka.broker.tier.TierList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A tiered partition as one row of segments, in which each byte counts once. Pure. */
+final class TierSegments {
+    private static final long NO_INDEX = -1;
+
+    private TierSegments() {}
+
+    /** A segment for each listed object, and then the stored segments beyond the objects. */
+    static List<LogSegment> all(TierList tier, List<LogSegment> stored) {
+        if (tier.isEmpty()) {
+            return stored;
+        }
+        return Stream.concat(
+                        tier.objects().stream()
+                                .map(each -> new LogSegment(
+                                        NO_INDEX, each.from(), each.end(), each.bytes(), each.maxTimestamp(), false)),
+                        from(tier.end(), stored).stream())
+                .toList();
+    }
+
+    static boolean isObject(LogSegment segment) {
+        return segment.firstIndex() == NO_INDEX;
+    }
+
+    /** The segments from an offset on. The size of a cut segment is an estimate. */
+    static List<LogSegment> from(long offset, List<LogSegment> stored) {
+        return stored.stream()
+                .filter(each -> each.nextOffset() > offset)
+                .map(each -> each.baseOffset() >= offset ? each : cut(each, offset))
+                .toList();
+    }
+
+    private static LogSegment cut(LogSegment segment, long offset) {
+        double part = (double) (segment.nextOffset() - offset) / (segment.nextOffset() - segment.baseOffset());
+        return new LogSegment(
+                segment.firstIndex(),
+                offset,
+                segment.nextOffset(),
+                (long) (part * segment.sizeInBytes()),
+                segment.maxTimestamp(),
+                segment.active());
+    }
+}

@@ -1,0 +1,144 @@
+package io.gokafka.simulation.cluster;
+
+import io.gokafka.api.request.Backup;
+import io.gokafka.api.request.CreateBackup;
+import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListBackups;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.RestoreBackup;
+import io.gokafka.api.request.VerifyBackup;
+import io.gokafka.simulation.invariant.Violation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Makes the backups of a run, restores them, and checks the restored topics. */
+final class Backups {
+    private final Cluster cluster;
+    private final Operator operator;
+    private final Workload workload;
+
+    /** What was acknowledged before each ticket was asked for, and before each backup that is known to answer a ticket. */
+    private final NavigableMap<Long, Set<String>> beforeTickets = new TreeMap<>();
+
+    private final Map<String, Set<String>> beforeBackups = new HashMap<>();
+    private long restored;
+    private boolean areBackupsWanted;
+
+    Backups(Cluster cluster, Operator operator, Workload workload) {
+        this.cluster = cluster;
+        this.operator = operator;
+        this.workload = workload;
+    }
+
+    long restored() {
+        return restored;
+    }
+
+    /** Asks for backups on the returned thread until {@link #end}. */
+    Thread begin() {
+        areBackupsWanted = true;
+        return cluster.operator().start("backups", this::askForBackups);
+    }
+
+    void end(Thread asking) throws InterruptedException {
+        areBackupsWanted = false;
+        asking.join();
+    }
+
+    /** Deletes the workload's topics before each restore. The first restore runs under faults. */
+    void restoreSome(int count, Faults faults) throws InterruptedException {
+        List<Backup> all = new ArrayList<>(listWhole());
+        for (int i = 0; i < count && !all.isEmpty(); i++) {
+            Backup backup = all.remove(cluster.chance().below(all.size()));
+            restore(backup, faults, i == 0);
+            workload.checkRestored(beforeBackups.getOrDefault(backup.id(), Set.of()));
+            restored++;
+        }
+    }
+
+    private void askForBackups() throws InterruptedException {
+        while (areBackupsWanted) {
+            Set<String> before = workload.acknowledged();
+            try {
+                beforeTickets.put(
+                        operator.ask(new CreateBackup(cluster.chance().below(20) == 0))
+                                .ticket(),
+                        before);
+                Thread.sleep(Duration.ofMillis(cluster.chance().between(100, 2_000)));
+                var _ = note(operator.ask(new DescribeBackups()));
+            } catch (RequestException _) {
+                // A fault has hit the request.
+            }
+            Thread.sleep(Duration.ofMillis(100));
+        }
+    }
+
+    private DescribeBackups.Result note(DescribeBackups.Result state) {
+        Optional.ofNullable(beforeTickets.floorEntry(state.goodTicket()))
+                .ifPresent(ticket ->
+                        state.status().last().ifPresent(last -> beforeBackups.put(last.id(), ticket.getValue())));
+        return state;
+    }
+
+    /** Without faults, a backup must succeed. */
+    void backUp() throws InterruptedException {
+        Set<String> before = workload.acknowledged();
+        long ticket = operator.answer(new CreateBackup(false)).ticket();
+        beforeTickets.put(ticket, before);
+        BrokersRun.await(() -> operator.answer(new DescribeBackups()).answeredTicket() >= ticket
+                ? Optional.empty()
+                : Optional.of("a backup does not end"));
+        DescribeBackups.Result end = note(operator.answer(new DescribeBackups()));
+        if (end.goodTicket() < ticket) {
+            throw new Violation(
+                    "a backup fails without a fault: " + end.status().problem());
+        }
+    }
+
+    /** No cleanup may have taken an object of a listed backup. The last cleanup may still delete backups. */
+    List<Backup> listWhole() throws InterruptedException {
+        Thread.sleep(Duration.ofSeconds(5));
+        ListBackups.Result listed = operator.answer(new ListBackups(""));
+        List<String> problems = new ArrayList<>(listed.problems());
+        for (Backup backup : listed.backups()) {
+            for (int next = 0, objects = 1; next < objects; ) {
+                VerifyBackup.Result step = operator.answer(new VerifyBackup(backup.id(), "", next));
+                problems.addAll(step.problems());
+                next = step.next();
+                objects = step.objects();
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new Violation("a listed backup is not whole: " + problems);
+        }
+        return listed.backups();
+    }
+
+    private void restore(Backup backup, Faults faults, boolean hasFaults) throws InterruptedException {
+        for (String topic : Workload.TOPICS) {
+            operator.insist(new DeleteTopic(topic), ErrorCode.UNKNOWN_TOPIC);
+        }
+        RestoreBackup request = new RestoreBackup(UUID.randomUUID(), backup.id(), "", List.of(), "", 0, false, false);
+        var _ = operator.answer(request);
+        if (hasFaults) {
+            cluster.bucket().faultsPerMille(cluster.any(List.of(0, 100, 300)));
+            faults.make(2);
+            faults.awaitEnd();
+            cluster.bucket().faultsPerMille(0);
+        }
+        BrokersRun.await(() -> operator.answer(new DescribeBackups())
+                .restore()
+                .filter(now -> now.stage() != DescribeBackups.Stage.DONE)
+                .map(now -> "the restore does not end: " + now));
+    }
+}
