@@ -21,7 +21,7 @@ record BackupSettings(BackupSchedule schedule, List<String> restoreStores) {
             "object-store",
             "",
             "s3://BUCKET/PREFIX or file:///FOLDER",
-            "Where backups are kept. All brokers need the same store, and each cluster a prefix of its own.",
+            "Where backups and tiered records are kept. All brokers need the same store, and each cluster a prefix of its own.",
             text -> text.isEmpty() ? "" : Archives.normalized(text));
     static final ConfigKey<Duration> INTERVAL = ConfigKey.duration(
             "backup-interval",
