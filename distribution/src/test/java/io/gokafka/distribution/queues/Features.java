@@ -31,14 +31,22 @@ final class Features {
 
     private Features() {}
 
-    static List<Feature> draw(RandomGenerator random) {
+    /** @param ofTiering draws tiering, which a compacted topic cannot have */
+    static List<Feature> draw(RandomGenerator random, RandomGenerator ofTiering) {
         List<Feature> drawn = new ArrayList<>(DEAD_JOBS.get(random.nextInt(DEAD_JOBS.size())));
         INDEPENDENT.stream().filter(_ -> random.nextBoolean()).forEach(drawn::add);
+        if (ofTiering.nextInt(4) > 0 && !drawn.contains(new Compaction())) {
+            drawn.addFirst(new Tiering());
+        }
         return drawn;
     }
 
     static Set<Feature> all() {
-        return Stream.concat(INDEPENDENT.stream(), DEAD_JOBS.stream().flatMap(List::stream))
+        return Stream.of(
+                        INDEPENDENT.stream(),
+                        DEAD_JOBS.stream().flatMap(List::stream),
+                        Stream.<Feature>of(new Tiering()))
+                .flatMap(each -> each)
                 .collect(Collectors.toSet());
     }
 }

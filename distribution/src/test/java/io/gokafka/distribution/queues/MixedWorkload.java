@@ -39,8 +39,9 @@ final class MixedWorkload implements AutoCloseable {
 
     MixedWorkload(Brokers brokers, long seed) {
         RandomGenerator random = new SplittableRandom(seed);
+        RandomGenerator ofTiering = new SplittableRandom(~seed);
         for (int i = 0; i < QUEUES; i++) {
-            List<Feature> features = Features.draw(random);
+            List<Feature> features = Features.draw(random, ofTiering);
             System.out.println("seed " + seed + ", jobs-" + i + ": " + features);
             queues.add(new Drawn(i, features, new TestQueue(brokers, new Settings("jobs-" + i), random.nextInt())));
         }

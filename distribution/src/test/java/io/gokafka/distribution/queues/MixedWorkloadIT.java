@@ -39,7 +39,7 @@ final class MixedWorkloadIT {
     @Tag("ci")
     void everyJobIsAccountedFor() throws IOException {
         long seed = Long.getLong(SEED, COVERING_SEED);
-        try (TestCluster cluster = TestCluster.ofThree(directory, SETTINGS);
+        try (TestCluster cluster = TestCluster.ofThree(directory, settings());
                 MixedWorkload workload = new MixedWorkload(Brokers.of(cluster), seed)) {
             workload.start();
             List<MixedWorkload.Result> results = workload.finish();
@@ -54,7 +54,7 @@ final class MixedWorkloadIT {
     @MethodSource("seeds")
     @Tag("long")
     void everyJobIsAccountedForWhenABrokerIsKilled(long seed) throws IOException {
-        try (TestCluster cluster = TestCluster.ofThree(directory, SETTINGS);
+        try (TestCluster cluster = TestCluster.ofThree(directory, settings());
                 MixedWorkload workload = new MixedWorkload(Brokers.of(cluster), seed)) {
             BrokerNode victim = cluster.node(Math.floorMod(seed, 3));
             workload.start();
@@ -69,16 +69,23 @@ final class MixedWorkloadIT {
     @Tag("long")
     void backupsDisturbNoQueueAndARestoreHasEveryJob() throws IOException, InterruptedException {
         long seed = Long.getLong(SEED, COVERING_SEED);
-        String store = Files.createDirectory(directory.resolve("store")).toUri().toString();
-        String[] settings = Stream.concat(Stream.of(SETTINGS), Stream.of("object-store=" + store, "backup-interval=2s"))
-                .toArray(String[]::new);
-        try (TestCluster cluster = TestCluster.ofThree(directory, settings)) {
+        try (TestCluster cluster = TestCluster.ofThree(directory, settings("backup-interval=2s"))) {
             try (MixedWorkload workload = new MixedWorkload(Brokers.of(cluster), seed)) {
                 workload.start();
                 judge(seed, cluster, workload.finish());
             }
-            RestoredWorkload.check(cluster, store, directory.resolve("restored"), SETTINGS);
+            RestoredWorkload.check(cluster, store(), directory.resolve("restored"), SETTINGS);
         }
+    }
+
+    private String store() throws IOException {
+        return Files.createDirectories(directory.resolve("store")).toUri().toString();
+    }
+
+    private String[] settings(String... more) throws IOException {
+        return Stream.of(Stream.of(SETTINGS), Stream.of("object-store=" + store()), Stream.of(more))
+                .flatMap(each -> each)
+                .toArray(String[]::new);
     }
 
     static LongStream seeds() {

@@ -1,6 +1,7 @@
 package io.gokafka.harness;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
@@ -12,6 +13,7 @@ import io.gokafka.harness.check.Verdict;
 import io.gokafka.harness.cluster.BrokerLogs;
 import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.harness.cluster.TieredStore;
 import io.gokafka.harness.fault.Driver;
 import io.gokafka.harness.fault.World;
 import io.gokafka.harness.history.Event;
@@ -32,14 +34,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 
 /** What is looked at when the faults are over: whether all comes back, what is there, and whether that is right. */
 final class Aftermath {
@@ -57,13 +62,22 @@ final class Aftermath {
     private final Run run;
     private final List<TopicPartition> partitions;
     private final Compacted compacted;
+    private final Optional<TieredStore> store;
     private final List<String> wrong = new ArrayList<>();
     private final CompletableFuture<Map<TopicPartition, Duration>> writable = new CompletableFuture<>();
     private long healedAt;
     private Duration writableAgain = Duration.ZERO;
     private Duration equalAgain = Duration.ZERO;
 
-    Aftermath(long seed, World world, Driver driver, Run run, List<TopicPartition> partitions, Compacted compacted) {
+    Aftermath(
+            long seed,
+            World world,
+            Driver driver,
+            Run run,
+            List<TopicPartition> partitions,
+            Compacted compacted,
+            Optional<TieredStore> store) {
+        this.store = store;
         this.seed = seed;
         this.world = world;
         this.driver = driver;
@@ -129,15 +143,44 @@ final class Aftermath {
         wrong.addAll(compacted.wrongForReaders(run, seed, PATIENCE));
         DiskLogs disks = new DiskLogs(world.scout().metadata());
         logs = FinalLogs.asOfNow(run, logs, seed, PATIENCE);
+        awaitNoUnlistedObject(disks, logs);
         driver.revive(); // and notes who has ended meanwhile
         world.cluster().nodes().parallelStream().forEach(Node::kill);
         wrong.addAll(compacted.wrongOnDisks(world.cluster().nodes(), disks));
         Map<String, List<ReplicaLog>> replicas = disks.read(world.cluster().nodes(), partitions, logs, wrong);
+        for (Map.Entry<LogId, TopicPartition> log : tiered(disks).entrySet()) {
+            store.orElseThrow().complete(log.getKey(), log.getValue(), replicas);
+        }
         noteProblems();
         wrong.addAll(wrongOfBrokers(driver, world.cluster()));
         List<Event> events = run.history().events();
         Verdict verdict = Checker.judge(events, logs, replicas, run.shortened());
         return write(evidence, new Report(events, logs).of(verdict), verdict);
+    }
+
+    private Map<LogId, TopicPartition> tiered(DiskLogs disks) {
+        Map<LogId, TopicPartition> tiered = new HashMap<>(disks.names());
+        tiered.values().removeIf(partition -> store.isEmpty() || !partitions.contains(partition));
+        return tiered;
+    }
+
+    private void awaitNoUnlistedObject(DiskLogs disks, List<FinalLog> logs) {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        logs.forEach(log -> starts.put(log.partition(), log.startOffset()));
+        Supplier<List<String>> found = () -> tiered(disks).entrySet().stream()
+                .flatMap(log -> store
+                        .orElseThrow()
+                        .unlistedOrMissing(log.getKey(), log.getValue(), starts.getOrDefault(log.getValue(), 0L))
+                        .stream())
+                .toList();
+        try {
+            Await.until(
+                    "the store has only listed objects",
+                    PATIENCE,
+                    () -> found.get().isEmpty());
+        } catch (IllegalStateException e) {
+            wrong.addAll(found.get());
+        }
     }
 
     /** Balance works during the faults. But no move may begin while the replicas are compared. */
@@ -175,7 +218,9 @@ final class Aftermath {
     }
 
     private void noteProblems() {
-        wrong.addAll(wrongOfClients(run, world.cluster()));
+        wrongOfClients(run, world.cluster()).stream()
+                .filter(problem -> store.isEmpty() || !problem.contains("object store"))
+                .forEach(wrong::add);
     }
 
     /** What no client should have seen. */
@@ -276,9 +321,10 @@ final class Aftermath {
                 }
             }
         }
-        // Retention and compaction free space when they like, so sizes of what they work on may differ.
+        // Retention, tiering and compaction free space when they like, so sizes of what they work on may differ.
         sizes.forEach((partition, bySize) -> {
             if (new HashSet<>(bySize.values()).size() > 1
+                    && (store.isEmpty() || !partitions.contains(partition))
                     && !partition.topic().equals("recent")
                     && !partition.equals(Changelog.PARTITION)) {
                 unequal.add(partition + " takes " + bySize);

@@ -7,10 +7,12 @@ import io.gokafka.harness.check.Checker;
 import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Credentials;
 import io.gokafka.harness.cluster.Layout;
+import io.gokafka.harness.cluster.TieredStore;
 import io.gokafka.harness.fault.Driver;
 import io.gokafka.harness.fault.Fault;
 import io.gokafka.harness.fault.Schedule;
 import io.gokafka.harness.fault.Scout;
+import io.gokafka.harness.fault.StoreFaults;
 import io.gokafka.harness.fault.World;
 import io.gokafka.harness.history.Event;
 import io.gokafka.harness.history.History;
@@ -62,6 +64,7 @@ final class Attack {
     private final Consumer<String> progress;
     private final History history = new History();
     private final Evidence evidence;
+    private final Optional<TieredStore> store;
 
     Attack(Options options, Setup setup, List<Fault> faults, long seed, Consumer<String> progress) {
         this.progress = progress;
@@ -73,6 +76,7 @@ final class Attack {
                 : Schedule.of(seed, options.duration, faults);
         Path folder = options.directory.toAbsolutePath().resolve("seed-" + seed);
         this.evidence = new Evidence(seed, schedule, faults, history, folder, options.keep);
+        this.store = Optional.of(new TieredStore(folder)).filter(_ -> options.tiering);
     }
 
     Result run() throws IOException, InterruptedException {
@@ -116,10 +120,13 @@ final class Attack {
     }
 
     /** Connect and Streams ask for longer transactions than the clients' workload. */
-    private List<String> settings() {
+    private List<String> settings() throws IOException {
         List<String> settings = new ArrayList<>(options.isQueues() ? Queues.BROKER_SETTINGS : List.of());
         if (!options.isPipeline()) {
             settings.add("transaction-max-timeout=" + Ledger.TRANSACTION_TIMEOUT.toSeconds() + "s");
+        }
+        if (store.isPresent()) {
+            settings.addAll(store.get().create());
         }
         return settings;
     }
@@ -151,7 +158,7 @@ final class Attack {
         Driver driver =
                 new Driver(world, begins -> history.add(new Event.Disturbance(history.now(), "faults", begins)));
         Changelog changelog = new Changelog();
-        Aftermath aftermath = new Aftermath(seed, world, driver, run, partitions, new Compacted(changelog));
+        Aftermath aftermath = new Aftermath(seed, world, driver, run, partitions, new Compacted(changelog), store);
         try {
             attack(run, driver, aftermath, changelog, partitions, librdkafka);
             return aftermath.judge(evidence, options.equalWithin);
@@ -185,7 +192,13 @@ final class Attack {
             librdkafka.start();
             aftermath.awaitBeginning(plan);
             run.setCalm(false);
-            driver.run(evidence.schedule(), options.duration.toMillis(), aftermath::healed);
+            Optional<StoreFaults> storeFaults = store.map(folder ->
+                    new StoreFaults(folder, seed, what -> history.add(new Event.Fault(history.now(), "faults", what))));
+            try {
+                driver.run(evidence.schedule(), options.duration.toMillis(), aftermath::healed);
+            } finally {
+                storeFaults.ifPresent(StoreFaults::close);
+            }
             aftermath.awaitWritable(options.writableWithin);
             aftermath.awaitTopics();
             aftermath.awaitGroups(plan);
@@ -199,6 +212,7 @@ final class Attack {
                 int count = TOPICS.getOrDefault(topic, 1);
                 Map<String, String> config = new HashMap<>(WorkloadSettings.TOPIC_CONFIG);
                 config.putAll(CONFIGS.getOrDefault(topic, Map.of()));
+                store.ifPresent(_ -> config.putAll(TieredStore.TOPIC_CONFIG));
                 client.topics().create(topic, count, Math.min(3, setup.brokers()), config);
                 for (int p = 0; p < count; p++) {
                     partitions.add(new TopicPartition(topic, p));

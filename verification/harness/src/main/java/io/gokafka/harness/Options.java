@@ -96,6 +96,11 @@ final class Options {
                     "with security=required: TLS on all ports, and clients that log in; by default every third seed")
     boolean tls;
 
+    @Parameter(
+            names = "--tiering",
+            description = "the topics are tiered into a folder, which is away or damaged at times")
+    boolean tiering;
+
     @Parameter(names = "--plain", description = "without TLS, whatever the seed")
     boolean plain;
 
@@ -137,6 +142,7 @@ final class Options {
         require(!isPipeline() || (!dryRun && gaps == 0), "--dry-run and --gaps go with --workload clients only");
         require(!isQueues() || gaps == 0, "--gaps goes with --workload clients only");
         require(!tls || (!isPipeline() && gaps == 0), "--tls goes with neither --workload pipeline nor --gaps");
+        require(!tiering || (workload.equals("clients") && gaps == 0), "--tiering goes with --workload clients only");
         var _ = storage();
         require(
                 network.equals("auto") || network.equals("namespaces") || network.equals("proxy"),

@@ -139,6 +139,11 @@ public final class Partition implements HostedPartition {
         return tier;
     }
 
+    /** Whether tiering is on, or the partition still has objects. */
+    public boolean isTiered() {
+        return config.tiering().isOn() || !tracker.tier().isEmpty();
+    }
+
     /** Pins the leader's log for a backup. The caller closes the pin. */
     public LogPin pin() {
         LogPin pin = new LogPin(

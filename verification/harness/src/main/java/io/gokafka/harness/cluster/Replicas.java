@@ -161,18 +161,22 @@ public final class Replicas {
         while (index <= bounds.lastIndex()) {
             try (LogSlice slice = log.readEntries(index, bounds.lastIndex(), CHUNK_BYTES)) {
                 for (RecordBatch batch : RecordBatches.in(slice.toBuffer())) {
-                    entries.add(new ReplicaLog.Entry(
-                            index++,
-                            batch.baseOffset(),
-                            batch.nextOffset(),
-                            batch.leaderEpoch(),
-                            crc(batch.buffer()),
-                            batch.sizeInBytes(),
-                            batch.isControl() && batch.takesOffsets()));
+                    entries.add(entryOf(index++, batch));
                 }
             }
         }
         return new ReplicaLog(partition, bounds.lastIndex() + 1, entries);
+    }
+
+    static ReplicaLog.Entry entryOf(long index, RecordBatch batch) {
+        return new ReplicaLog.Entry(
+                index,
+                batch.baseOffset(),
+                batch.nextOffset(),
+                batch.leaderEpoch(),
+                crc(batch.buffer()),
+                batch.sizeInBytes(),
+                batch.isControl() && batch.takesOffsets());
     }
 
     private static int crc(ByteBuffer bytes) {

@@ -95,10 +95,14 @@ final class Backups {
         Set<String> before = workload.acknowledged();
         long ticket = operator.answer(new CreateBackup(false)).ticket();
         beforeTickets.put(ticket, before);
-        BrokersRun.await(() -> operator.answer(new DescribeBackups()).answeredTicket() >= ticket
-                ? Optional.empty()
-                : Optional.of("a backup does not end"));
-        DescribeBackups.Result end = note(operator.answer(new DescribeBackups()));
+        List<DescribeBackups.Result> answers = new ArrayList<>();
+        BrokersRun.await(() -> {
+            answers.add(operator.answer(new DescribeBackups()));
+            return answers.getLast().answeredTicket() >= ticket
+                    ? Optional.empty()
+                    : Optional.of("a backup does not end");
+        });
+        DescribeBackups.Result end = note(answers.getLast());
         if (end.goodTicket() < ticket) {
             throw new Violation(
                     "a backup fails without a fault: " + end.status().problem());
@@ -133,8 +137,12 @@ final class Backups {
         if (hasFaults) {
             cluster.bucket().faultsPerMille(cluster.any(List.of(0, 100, 300)));
             faults.make(2);
-            faults.awaitEnd();
+            // A broker's removal waits for the restore, which may take long with many objects and a faulty store.
+            for (int seconds = 0; seconds < 30 && !faults.areOver(); seconds++) {
+                Thread.sleep(Duration.ofSeconds(1));
+            }
             cluster.bucket().faultsPerMille(0);
+            faults.awaitEnd();
         }
         BrokersRun.await(() -> operator.answer(new DescribeBackups())
                 .restore()

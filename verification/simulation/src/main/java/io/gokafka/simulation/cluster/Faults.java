@@ -240,7 +240,10 @@ final class Faults {
     }
 
     void awaitEnd() throws InterruptedException {
-        BrokersRun.await(() -> areOver() ? Optional.empty() : Optional.of("a fault does not end"));
+        BrokersRun.await(() -> areOver()
+                ? Optional.empty()
+                : Optional.of("a fault does not end; "
+                        + new Replicas(cluster).unevenGroup().orElse("all replicas are equal")));
     }
 
     /** An operator makes one such change at a time. */

@@ -112,6 +112,13 @@ public final class SeaweedFs implements AutoCloseable {
                 credentials.toAbsolutePath().toString());
     }
 
+    /** Stops the server's process, so that no request is answered, or lets the process go on. */
+    public void setFrozen(boolean isFrozen) throws IOException, InterruptedException {
+        new ProcessBuilder("kill", isFrozen ? "-STOP" : "-CONT", Long.toString(process.pid()))
+                .start()
+                .waitFor();
+    }
+
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();

@@ -49,7 +49,13 @@ final class PartitionWork {
     /** See {@link LeaderSteps#lag}. */
     Duration lag() {
         LeaderSteps steps = leader;
-        return steps == null ? Duration.ZERO : steps.lag();
+        return steps == null || !leads() ? Duration.ZERO : steps.lag();
+    }
+
+    private boolean leads() {
+        return partition.isTiered()
+                && partition.replica().isLeaderReady()
+                && partition.replica().hasBegun();
     }
 
     void beginIfDue() {
@@ -74,13 +80,11 @@ final class PartitionWork {
         long term = replica.role().term();
         LeaderSteps known = leader;
         try {
-            if (!replica.isLeaderReady() || !replica.hasBegun()) {
-                known = null;
-            } else if (known == null || known.term() != term) {
-                known = new LeaderSteps(parts, partition, term);
+            if (leads()) {
+                known = known != null && known.term() == term ? known : new LeaderSteps(parts, partition, term);
+                leader = known;
+                steps.addAll(known.due());
             }
-            leader = known;
-            steps.addAll(known == null ? List.of() : known.due());
         } catch (StorageException | IllegalStateException _) {
             // The log is closed or has failed, which its replica reports.
         }

@@ -4,10 +4,11 @@ import io.gokafka.api.LogId;
 import io.gokafka.broker.feature.tiering.store.Problems;
 import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.tier.TierLog;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,29 +32,25 @@ public final class UploadJob {
     public static Stream<Partition> tiered(HostedPartitions hosted) {
         return hosted.all().stream()
                 .flatMap(each -> each instanceof Partition partition ? Stream.of(partition) : Stream.empty())
-                .filter(partition -> partition.config().tiering().isOn()
-                        || !partition.tier().list().isEmpty());
+                .filter(Partition::isTiered);
     }
 
     /** Begins the work that is due, each partition on a thread of its own. */
     public void pass() {
-        Map<LogId, PartitionWork> gone = new HashMap<>(works);
-        tiered(parts.cluster().kernel().hosted()).forEach(partition -> {
-            LogId id = partition.replica().id();
-            PartitionWork work = gone.get(id);
-            if (work != null && work.partition().equals(partition)) {
-                gone.remove(id);
-            } else {
-                work = new PartitionWork(parts, partition);
-                works.put(id, work);
+        HostedPartitions hosted = parts.cluster().kernel().hosted();
+        // The work outlasts a switch of tiering, because it knows whether this leader has uploaded in its term.
+        for (PartitionWork work : works.values()) {
+            TierLog log = work.partition().tier().log();
+            if (!hosted.find(new ClusterImage.PartitionKey(log.topic(), log.partition()))
+                    .equals(Optional.of(work.partition()))) {
+                works.remove(work.partition().replica().id());
+                parts.problems().succeeded(Problems.Work.UPLOAD, log, "");
             }
-            work.beginIfDue();
-        });
-        gone.forEach((id, work) -> {
-            works.remove(id, work);
-            parts.problems()
-                    .succeeded(Problems.Work.UPLOAD, work.partition().tier().log(), "");
-        });
+        }
+        tiered(hosted)
+                .forEach(partition ->
+                        works.computeIfAbsent(partition.replica().id(), _ -> new PartitionWork(parts, partition)));
+        works.values().forEach(PartitionWork::beginIfDue);
     }
 
     /** For how long a partition's uploads have been due without a pause. */

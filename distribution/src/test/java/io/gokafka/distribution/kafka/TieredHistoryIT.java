@@ -1,0 +1,184 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.distribution.Await;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.SmallDisk;
+import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.objects.SeaweedFs;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three brokers take ten times the size of their disks into SeaweedFS. {@code -Dtiering.gigabytes=N} chooses the history's size. */
+@Tag("long")
+final class TieredHistoryIT {
+    private static final int GIGABYTES = Integer.getInteger("tiering.gigabytes", 10);
+    private static final int RECORD_BYTES = 20_000;
+    private static final int RECORDS = GIGABYTES * (1_000_000_000 / RECORD_BYTES);
+    private static final int PARTITIONS = 4;
+    private static final Duration OUTAGE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    private final AtomicInteger acknowledged = new AtomicInteger();
+
+    @Test
+    void bothClientsReadEveryRecordOnceAndInOrder() throws Exception {
+        SmallDisk.assumePossible();
+        Tools.require("kcat", "-V");
+        try (SeaweedFs server = new SeaweedFs(folder.resolve("s3"));
+                TestCluster cluster = new TestCluster(
+                        folder,
+                        Stream.concat(
+                                        server.settings().entrySet().stream().map(Object::toString),
+                                        Stream.of(
+                                                "object-store=s3://" + SeaweedFs.BUCKET + "/prod",
+                                                "segment-bytes=16MiB"))
+                                .toArray(String[]::new))) {
+            for (int i = 0; i < 3; i++) {
+                var _ = cluster.add().onSmallDisk(95 * GIGABYTES);
+            }
+            cluster.startAll();
+            Kafka kafka = Kafka.of(cluster);
+            String topic = kafka.topic(
+                    PARTITIONS,
+                    Map.of("remote.storage.enable", "true", "local.retention.bytes", "16000000", "retention.ms", "-1"));
+            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(kafka, topic));
+
+            awaitPart(2, writing);
+            replace(cluster, cluster.leader(topic, 0));
+            awaitPart(4, writing);
+            server.setFrozen(true);
+            long frozenAt = System.nanoTime();
+            Await.until("the outage is over", TIMEOUT, () -> System.nanoTime() - frozenAt > OUTAGE.toNanos());
+            assertTrue(cluster.attempt("status").out().contains("object store"));
+            server.setFrozen(false);
+            awaitPart(7, writing);
+            replace(cluster, cluster.leader(topic, 1));
+            writing.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+
+            readWithJava(kafka, topic);
+            readWithLibrdkafka(kafka, topic);
+        }
+    }
+
+    private void awaitPart(int tenths, CompletableFuture<Void> writing) {
+        Await.until(
+                () -> tenths + " tenths are written, not only " + acknowledged,
+                TIMEOUT,
+                () -> writing.isDone() || acknowledged.get() >= RECORDS / 10 * tenths);
+    }
+
+    /** A small disk ends with its process, so the broker returns with an empty disk. */
+    private static void replace(TestCluster cluster, BrokerNode victim) throws IOException {
+        victim.kill();
+        victim.start("--join-addr", cluster.bootstrap());
+        cluster.awaitReady(victim);
+        cluster.awaitInSync(victim);
+    }
+
+    private void write(Kafka kafka, String topic) {
+        byte[] value = new byte[RECORD_BYTES];
+        new Random(1).nextBytes(value);
+        List<Exception> failures = new CopyOnWriteArrayList<>();
+        int patience = (int) TIMEOUT.toMillis();
+        try (KafkaProducer<byte[], byte[]> producer = kafka.byteProducer(
+                "batch.size", 500_000, "linger.ms", 20, "delivery.timeout.ms", patience, "max.block.ms", patience)) {
+            for (int i = 0; i < RECORDS; i++) {
+                byte[] key = Integer.toString(i).getBytes(StandardCharsets.UTF_8);
+                var _ = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, key, value), (_, failure) -> {
+                    Optional.ofNullable(failure).ifPresent(failures::add);
+                    acknowledged.incrementAndGet();
+                });
+            }
+        }
+        assertEquals(List.of(), failures);
+    }
+
+    /** Expects each key once, at its offset. */
+    private static final class Order {
+        private final long[] next = new long[PARTITIONS];
+
+        void see(int partition, long offset, String key) {
+            assertEquals(next[partition]++, offset);
+            assertEquals(Long.toString(offset * PARTITIONS + partition), key);
+        }
+
+        long seen() {
+            return Arrays.stream(next).sum();
+        }
+    }
+
+    private static void readWithJava(Kafka kafka, String topic) {
+        Order order = new Order();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        try (KafkaConsumer<byte[], byte[]> consumer = kafka.byteConsumer()) {
+            consumer.assign(IntStream.range(0, PARTITIONS)
+                    .mapToObj(each -> new TopicPartition(topic, each))
+                    .toList());
+            while (order.seen() < RECORDS && System.nanoTime() - deadline < 0) {
+                consumer.poll(Duration.ofSeconds(1))
+                        .forEach(each -> order.see(
+                                each.partition(), each.offset(), new String(each.key(), StandardCharsets.UTF_8)));
+            }
+        }
+        assertEquals(RECORDS, order.seen());
+    }
+
+    private void readWithLibrdkafka(Kafka kafka, String topic) throws IOException {
+        Order order = new Order();
+        Process kcat = new ProcessBuilder(
+                        "timeout",
+                        Long.toString(TIMEOUT.toSeconds()),
+                        "kcat",
+                        "-b",
+                        kafka.bootstrap(),
+                        "-C",
+                        "-t",
+                        topic,
+                        "-o",
+                        "beginning",
+                        "-e",
+                        "-q",
+                        "-X",
+                        "check.crcs=true",
+                        "-f",
+                        "%p %o %k\\n")
+                .redirectError(folder.resolve("kcat.log").toFile())
+                .start();
+        try (BufferedReader lines = kcat.inputReader(StandardCharsets.UTF_8)) {
+            lines.lines()
+                    .map(line -> line.split(" ", 3))
+                    .forEach(words -> order.see(Integer.parseInt(words[0]), Long.parseLong(words[1]), words[2]));
+        } finally {
+            kcat.destroy();
+        }
+        assertEquals(RECORDS, order.seen());
+    }
+}
