@@ -9,9 +9,9 @@ import java.util.UUID;
  * @param topicId the topic's id
  * @param partition the partition's number
  * @param storedObjects how many objects the store has of the partition; -1 has the leader look in any case
- * @param agreedTerm an operator has agreed to the recoveries before this term
+ * @param agrees whether an operator accepts all recoveries so far; the leader notes that in the store
  */
-public record FindUnlistedObjects(UUID topicId, int partition, long storedObjects, long agreedTerm)
+public record FindUnlistedObjects(UUID topicId, int partition, long storedObjects, boolean agrees)
         implements Request<FindUnlistedObjects.Result> {
     @Override
     public Destination.ChosenBroker destination() {
@@ -23,9 +23,8 @@ public record FindUnlistedObjects(UUID topicId, int partition, long storedObject
      *
      * @param keys the keys with the lowest offsets, up to a limit
      * @param isRecovered whether the log may have lost records that the objects have
-     * @param termToAgree as agreedTerm, this term accepts all recoveries so far
      */
-    public record Result(List<String> keys, boolean isRecovered, long termToAgree) implements Response {
+    public record Result(List<String> keys, boolean isRecovered) implements Response {
         public Result {
             keys = List.copyOf(keys);
         }

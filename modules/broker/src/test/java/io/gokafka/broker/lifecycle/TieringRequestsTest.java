@@ -308,7 +308,7 @@ final class TieringRequestsTest {
     }
 
     @Test
-    void recordsStayOnTheDiskWhileTheirObjectIsMissing() throws IOException {
+    void aMissingObjectIsUploadedAgainBeforeItsRecordsLeaveTheDisk() throws IOException {
         start("one");
         create(Map.of("remote.storage.enable", "true", "retention.ms", "-1", "segment.ms", "1"));
         var _ = write(10);
@@ -317,8 +317,7 @@ final class TieringRequestsTest {
 
         cluster().ask(alter("local.retention.bytes=0"));
 
-        Await.until("the object is named", () -> attention().contains("is missing"));
-        assertEquals(0, offset(new Query.EarliestLocal()));
+        Await.until("the records have left the disk", () -> offset(new Query.EarliestLocal()) == 10);
         assertReads(TOPIC, 0, 10);
     }
 

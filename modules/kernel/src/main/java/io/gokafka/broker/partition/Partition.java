@@ -222,12 +222,14 @@ public final class Partition implements HostedPartition {
         if (topic.cleanup().deletes() && !copy.isReadOnly()) { // a copy starts where its source starts
             deletion.enforce(topic, due);
         }
-        compaction.decide(topic);
+        if (tracker.tier().isEmpty()) { // a topic that was tiered may be compacted before its objects are unlisted
+            compaction.decide(topic);
+        }
         compaction.shedAborted(() -> config.effectiveLog());
         trim.run();
     }
 
-    /** On the leader: retention or a client has asked to delete the records below this offset, or those records are in tiered storage. */
+    /** On the leader: retention or a client has asked to delete the records below this offset. */
     public long deletableBelow() {
         return deletion.deletableBelow();
     }

@@ -189,8 +189,10 @@ public final class PartitionReader {
                 tier.delivered(slice);
                 yield slice;
             }
+            // The objects have no further record, so the read goes on in the stored log.
             case TierReader.Gap(long end)
             when end < limit || offset >= limit -> readBelow(limit, end, maxBytes, isolation);
+            // No record stands below the limit. An empty batch lets the client advance.
             case TierReader.Gap _ ->
                 LogSlice.of(Hole.of(
                                 1,
@@ -405,15 +407,7 @@ public final class PartitionReader {
                 ErrorCode.OVERLOADED, "the records have moved to tiered storage while they were read; try again");
     }
 
-    /** A follower with a full disk frees tiered records before it learns of their objects. A client must not take those records for deleted. */
     private RequestException outOfRange(long offset) {
-        if (isTieringOn
-                && offset >= view.committedLogStart()
-                && offset < logStartOffset()
-                && !replica.isLeaderReady()) {
-            return new RequestException(
-                    ErrorCode.NO_LEADER, "this replica lacks offset " + offset + "; ask the leader");
-        }
         return new RequestException(
                 ErrorCode.OFFSET_OUT_OF_RANGE,
                 "offset " + offset + " is out of range: the partition has " + logStartOffset() + " to "

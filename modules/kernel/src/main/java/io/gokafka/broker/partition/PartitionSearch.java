@@ -132,7 +132,7 @@ final class PartitionSearch {
         long low = Math.max(0, ofStored.timestamp());
         for (long wanted = top; low <= top; wanted = low + (top - low) / 2) {
             Optional<ListOffsets.Result> found = tieredAtTime(wanted, end);
-            best = found.orElse(best);
+            best = found.orElse(best); // the first record at the highest timestamp that is reached
             if (found.isEmpty()) {
                 top = wanted - 1;
             } else if (wanted == top) {

@@ -2,6 +2,7 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.broker.tier.AbortedRange;
@@ -114,15 +115,16 @@ public final class PartitionTier {
      * Reads batches for an object, up to the last stable offset. So the outcome of each of their transactions is known. Blocks; fails with
      * {@code NO_LEADER} when the log has changed.
      *
-     * @param from below the last stable offset, and not below the list's end
+     * @param from below the last stable offset, and not below the local start offset
+     * @param limit the read also ends at this offset
      * @param maxBytes is exceeded only by a first batch
      * @param each gets the batches that have records
      */
-    public Cut read(long from, int maxBytes, Consumer<RecordBatch> each) {
+    public Cut read(long from, long limit, int maxBytes, Consumer<RecordBatch> each) {
         long compactedAway = tracker.compactedAwayBelow();
         List<TierList.Term> terms = new ArrayList<>();
         Set<Long> abortMarkers = new HashSet<>();
-        long end = batches.read(from, reader.lastStableOffset(), maxBytes, batch -> {
+        long end = batches.read(from, Math.min(limit, reader.lastStableOffset()), maxBytes, batch -> {
                     if (terms.isEmpty() || terms.getLast().term() != batch.leaderEpoch()) {
                         terms.add(new TierList.Term(batch.leaderEpoch(), batch.baseOffset()));
                     }
@@ -155,6 +157,21 @@ public final class PartitionTier {
     /** The offset below which local retention lets records leave the disks, if the records below {@code uploaded} are in the store. */
     public long localStartBy(TopicConfig config, long uploaded) {
         return deletion.localStart(config, reader.end(Isolation.READ_UNCOMMITTED), uploaded);
+    }
+
+    /**
+     * Whether a voter's disk is full, and all uploaded records may leave the disks for that voter. A full follower cannot append the entries that
+     * free its disk. The follower gets a snapshot instead, once the leader has freed the follower's last record.
+     */
+    public boolean freesAllUploaded() {
+        return replica.hasFullVoter() && reader.end(Isolation.READ_UNCOMMITTED) >= list().end();
+    }
+
+    /** The recoveries whose entries leave the log when the local start offset moves to an offset. Blocks. */
+    public List<DescribeLeaders.Recovery> recoveriesUpTo(long offset) {
+        return Recoveries.in(replica.log()).stream()
+                .filter(each -> each.offset() <= offset)
+                .toList();
     }
 
     /** Frees this replica's records below the local start offset, up to an offset whose object this broker has found in the store. Blocks. */

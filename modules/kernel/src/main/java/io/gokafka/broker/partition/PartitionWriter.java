@@ -116,6 +116,12 @@ public final class PartitionWriter {
                     ErrorCode.DISK_FULL,
                     "the disk of the partition's leader is full: nothing was written; try again when there is space");
         }
+        if (topic.tiering().isOn() && replica.lacksRoomToCommit()) {
+            // Uncommitted records would stand before the entries that let the replicas free their disks.
+            throw new RequestException(
+                    ErrorCode.DISK_FULL,
+                    "the disks of the partition's followers are full: nothing was written; try again when there is space");
+        }
         boolean needsMore = acks == Acks.ALL && inSync.needsMoreThanCommit(topic.minInSync());
         if (acks == Acks.ALL) {
             replica.waits().ofAll(needsMore, now);

@@ -81,7 +81,7 @@ final class RecordDeletion {
 
     /** See {@link Partition#deletableBelow}. */
     long deletableBelow() {
-        return Math.max(deletableBelow.get(), tracker.localStart());
+        return Math.max(deletableBelow.get(), tracker.logStart());
     }
 
     /** Scans a segment up to its first entry with records. The scan is short, because compaction merges adjacent entries without records. */

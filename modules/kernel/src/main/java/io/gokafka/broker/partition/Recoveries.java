@@ -5,12 +5,36 @@ import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.TermStart;
+import io.gokafka.broker.tier.TierList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the unclean elections and the recoveries of the cluster in a log, by the gaps between its terms. */
 public final class Recoveries {
     private Recoveries() {}
+
+    /** The recoveries of a whole partition, with its tiered part, oldest first. */
+    public static List<DescribeLeaders.Recovery> of(HostedPartition partition) {
+        // The log comes first: the list has a recovery before the log drops the recovery's entry.
+        List<DescribeLeaders.Recovery> stored = in(partition.replica().log());
+        return Stream.concat(tierOf(partition).recoveries().stream(), stored.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The term at the log start offset. No entry shows the recoveries before that term any more. */
+    public static long termAtStart(HostedPartition partition) {
+        TierList tier = tierOf(partition);
+        PartitionLog log = partition.replica().log();
+        return tier.localStart() > tier.start()
+                ? tier.termAt(tier.start())
+                : log.termAt(log.bounds().firstIndex() - 1);
+    }
+
+    private static TierList tierOf(HostedPartition partition) {
+        return partition instanceof Partition ordinary ? ordinary.tier().list() : TierList.NONE;
+    }
 
     /** The recoveries in a log, oldest first. Reads one entry for each recovery. */
     public static List<DescribeLeaders.Recovery> in(PartitionLog log) {

@@ -293,7 +293,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
                 || status().map(now -> now.voters().contains(broker)).orElse(true);
     }
 
-    /** Sets the brokers to which leadership does not return by itself. */
+    /** Sets the brokers whose disks are full. Leadership does not return to those brokers by itself. */
     public void avoidLeaders(Set<BrokerId> brokers) {
         unfitLeaders = brokers;
     }
@@ -301,6 +301,21 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     @Override
     public boolean isFitToLead(BrokerId voter) {
         return !unfitLeaders.contains(voter);
+    }
+
+    /** Whether the disk of a voter is full; cheap while no disk is full. */
+    boolean hasFullVoter() {
+        return !unfitLeaders.isEmpty() && voters().stream().anyMatch(unfitLeaders::contains);
+    }
+
+    /** Whether the voters with free disk space are no majority; cheap while no disk is full. */
+    boolean lacksRoomToCommit() {
+        List<BrokerId> voters = unfitLeaders.isEmpty() ? List.of() : voters();
+        return !voters.isEmpty() && voters.stream().filter(this::isFitToLead).count() <= voters.size() / 2;
+    }
+
+    private List<BrokerId> voters() {
+        return status().map(GroupStatus::voters).orElse(List.of());
     }
 
     /** Hands leadership over; see {@link ReplicaGroup#transferLeadership}. */

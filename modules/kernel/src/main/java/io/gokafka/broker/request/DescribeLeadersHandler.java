@@ -79,7 +79,7 @@ record DescribeLeadersHandler(ClusterMetadata metadata, HostedPartitions hosted)
                         question.name,
                         question.wasWanted || replica.mayVote(asked),
                         deletable,
-                        Recoveries.in(replica.log())))
+                        Recoveries.of(question.partition)))
                 .filter(_ -> replica.isLeader());
     }
 }

@@ -23,6 +23,9 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
     /** An answer that lists so many aborted transactions gets no records of further partitions. */
     private static final int MOST_ABORTED = 10_000;
 
+    /** An answer holds the downloads of its tiered partitions in the cache until the client has read the answer. */
+    private static final int MOST_TIERED = 16;
+
     private final TopicLookup lookup;
     private final Failures failures;
 
@@ -69,15 +72,22 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
     private static final class Downloads {
         private final boolean mayWait;
         private boolean isAnyRunning;
+        private int reads;
 
         Downloads(boolean mayWait) {
             this.mayWait = mayWait;
         }
 
         boolean skips(PartitionReader reader, long offset, Isolation isolation) {
-            boolean isRunning = mayWait
-                    && reader.isTiered(offset)
-                    && reader.download(offset, isolation) == PartitionReader.Download.RUNNING;
+            if (!reader.isTiered(offset)) {
+                return false;
+            }
+            if (reads == MOST_TIERED) {
+                return true;
+            }
+            PartitionReader.Download download = reader.download(offset, isolation);
+            reads += download == PartitionReader.Download.DONE ? 1 : 0;
+            boolean isRunning = mayWait && download == PartitionReader.Download.RUNNING;
             isAnyRunning |= isRunning;
             return isRunning;
         }

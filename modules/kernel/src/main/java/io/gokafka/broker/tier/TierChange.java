@@ -1,6 +1,7 @@
 package io.gokafka.broker.tier;
 
 import io.gokafka.api.record.ControlBatch;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.TieredObject;
 import java.util.List;
 
@@ -15,8 +16,8 @@ public sealed interface TierChange {
     /** Puts objects in the place of the objects with the same offsets: an index for its objects, or the reverse. */
     record Replace(long number, List<TieredObject> objects) implements TierChange {}
 
-    /** Lets the records below an offset leave the disks. */
-    record MoveLocalStart(long number, long offset) implements TierChange {}
+    /** Lets the records below an offset leave the disks, with the entries that show some recoveries. */
+    record MoveLocalStart(long number, long offset, List<DescribeLeaders.Recovery> recoveries) implements TierChange {}
 
     /** Forgets all objects. The log starts at its local start offset. */
     record Clear(long number) implements TierChange {}

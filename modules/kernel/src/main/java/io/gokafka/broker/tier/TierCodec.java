@@ -3,6 +3,7 @@ package io.gokafka.broker.tier;
 import io.gokafka.api.record.ControlBatch;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
@@ -29,7 +30,8 @@ public final class TierCodec {
                 writeTerms(out, append.terms());
             }
             case TierChange.Replace replace -> writeObjects(out.number(REPLACE), replace.objects());
-            case TierChange.MoveLocalStart move -> out.number(MOVE_LOCAL_START).number(move.offset());
+            case TierChange.MoveLocalStart move ->
+                writeRecoveries(out.number(MOVE_LOCAL_START).number(move.offset()), move.recoveries());
             case TierChange.Clear _ -> out.number(CLEAR);
         }
         return new ControlBatch(ControlBatch.Type.TIERED, out.toBytes()).toBatch(timestamp);
@@ -42,7 +44,7 @@ public final class TierCodec {
             return switch (in.integer()) {
                 case APPEND -> new TierChange.Append(number, someObjects(in).getFirst(), readTerms(in));
                 case REPLACE -> new TierChange.Replace(number, someObjects(in));
-                case MOVE_LOCAL_START -> new TierChange.MoveLocalStart(number, in.number());
+                case MOVE_LOCAL_START -> new TierChange.MoveLocalStart(number, in.number(), readRecoveries(in));
                 case CLEAR -> new TierChange.Clear(number);
                 default -> throw new IllegalArgumentException("its kind is unknown");
             };
@@ -55,12 +57,16 @@ public final class TierCodec {
                 new ByteWriter().number(list.changes()).number(list.start()).number(list.localStart());
         writeObjects(out, list.objects());
         writeTerms(out, list.terms());
+        writeRecoveries(out, list.recoveries());
         return out.toBytes();
     }
 
     /** Throws {@link InvalidBatchException} when the bytes are malformed. */
     public static TierList list(byte[] bytes) {
-        return read(bytes, in -> new TierList(in.number(), in.number(), in.number(), readObjects(in), readTerms(in)));
+        return read(
+                bytes,
+                in -> new TierList(
+                        in.number(), in.number(), in.number(), readObjects(in), readTerms(in), readRecoveries(in)));
     }
 
     private static <T> T read(byte[] bytes, Function<ByteReader, T> content) {
@@ -119,6 +125,17 @@ public final class TierCodec {
             throw new IllegalArgumentException("a change has no object");
         }
         return objects;
+    }
+
+    private static void writeRecoveries(ByteWriter out, List<DescribeLeaders.Recovery> recoveries) {
+        out.number(recoveries.size());
+        recoveries.forEach(each -> out.number(each.term()).number(each.offset()).number(each.time()));
+    }
+
+    private static List<DescribeLeaders.Recovery> readRecoveries(ByteReader in) {
+        return IntStream.range(0, in.length())
+                .mapToObj(_ -> new DescribeLeaders.Recovery(in.number(), in.number(), in.number()))
+                .toList();
     }
 
     private static void writeTerms(ByteWriter out, List<TierList.Term> terms) {

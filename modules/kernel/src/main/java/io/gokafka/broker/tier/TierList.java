@@ -1,5 +1,6 @@
 package io.gokafka.broker.tier;
 
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.TieredObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +14,17 @@ import java.util.stream.Stream;
  * @param localStart records below this offset are read from the objects, and may leave the disks
  * @param objects each begins where the object before ends
  * @param terms where the terms of the objects' batches begin
+ * @param recoveries the recoveries whose entries may have left the disks, oldest first
  */
-public record TierList(long changes, long start, long localStart, List<TieredObject> objects, List<Term> terms) {
+public record TierList(
+        long changes,
+        long start,
+        long localStart,
+        List<TieredObject> objects,
+        List<Term> terms,
+        List<DescribeLeaders.Recovery> recoveries) {
     /** Of a partition that was never tiered. */
-    public static final TierList NONE = new TierList(0, 0, 0, List.of(), List.of());
+    public static final TierList NONE = new TierList(0, 0, 0, List.of(), List.of(), List.of());
 
     /** Without an old term, a client learns a later end of that term, and so never takes the log for truncated. */
     public static final int MAX_TERMS = 1_000;
@@ -82,7 +90,8 @@ public record TierList(long changes, long start, long localStart, List<TieredObj
                         ? List.of()
                         : terms.stream()
                                 .filter(each -> each.term() >= firstTerm)
-                                .toList());
+                                .toList(),
+                recoveries.stream().filter(each -> each.offset() >= first).toList());
     }
 
     /** The list after a change. A change that was decided from another state of the list does not count. */
@@ -94,11 +103,11 @@ public record TierList(long changes, long start, long localStart, List<TieredObj
         TierList changed = switch (change) {
             case TierChange.Append append -> appended(append);
             case TierChange.Replace(long _, List<TieredObject> others) ->
-                new TierList(next, start, localStart, replaced(others), terms);
-            case TierChange.MoveLocalStart(long _, long offset) ->
-                new TierList(next, start, Math.max(localStart, Math.min(offset, end())), objects, terms);
+                new TierList(next, start, localStart, replaced(others), terms, recoveries);
+            case TierChange.MoveLocalStart(long _, long offset, List<DescribeLeaders.Recovery> more) ->
+                new TierList(next, start, Math.max(localStart, Math.min(offset, end())), objects, terms, with(more));
             case TierChange.Clear _ ->
-                new TierList(next, Math.max(start, localStart), localStart, List.of(), List.of());
+                new TierList(next, Math.max(start, localStart), localStart, List.of(), List.of(), recoveries);
         };
         return changed.startingAt(start);
     }
@@ -118,7 +127,14 @@ public record TierList(long changes, long start, long localStart, List<TieredObj
                 continues ? start : Math.max(start, object.from()),
                 localStart,
                 continues ? Stream.concat(objects.stream(), Stream.of(object)).toList() : List.of(object),
-                all.subList(Math.max(0, all.size() - MAX_TERMS), all.size()));
+                all.subList(Math.max(0, all.size() - MAX_TERMS), all.size()),
+                recoveries);
+    }
+
+    private List<DescribeLeaders.Recovery> with(List<DescribeLeaders.Recovery> more) {
+        List<DescribeLeaders.Recovery> all =
+                Stream.concat(recoveries.stream(), more.stream()).distinct().toList();
+        return all.subList(Math.max(0, all.size() - MAX_TERMS), all.size());
     }
 
     private List<TieredObject> replaced(List<TieredObject> others) {

@@ -135,7 +135,8 @@ record ClientRequests(BackupParts parts, BackupSettings settings, BackupWorkers 
                 asked.replicationFactor(),
                 asked.skipsGroups(),
                 asked.skipsSchemas());
-        return new RestoreBackup.Result(new RestoreChecks(cluster(), parts.states(), parts.archives()).begin(request));
+        return new RestoreBackup.Result(
+                new RestoreChecks(cluster(), parts.states(), parts.archives(), parts.clock()).begin(request));
     }
 
     private ResumeRetention.Result resume(ResumeRetention request) throws InterruptedException {

@@ -21,13 +21,13 @@ record OwnStore(BackupParts parts, BackupJob backups) implements SharedStore {
     }
 
     @Override
-    public boolean claim() throws InterruptedException {
+    public Owner claim() throws InterruptedException {
         Archive archive = parts.archives().own();
         if (archive.isOfPredecessor(clusterId())) {
-            return false;
+            return Owner.BEFORE_RECOVERY;
         }
         archive.claim(clusterId());
-        return true;
+        return Owner.THIS_CLUSTER;
     }
 
     @Override

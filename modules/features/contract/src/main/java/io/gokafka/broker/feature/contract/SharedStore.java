@@ -10,18 +10,22 @@ import java.util.List;
  * <p>Threading: safe for use by several threads; all methods but {@link #exists} block. Errors: {@link ObjectStoreException}.
  */
 public interface SharedStore {
+    /** To whom the store belongs. */
+    enum Owner {
+        /** The store belongs to this cluster. */
+        THIS_CLUSTER,
+        /** The store belongs to this cluster before a recovery. Nothing may be deleted in the store. */
+        BEFORE_RECOVERY
+    }
+
     /** Whether this broker has a store. The other methods fail otherwise. */
     boolean exists();
 
     /** The store, which stays open while the broker runs. */
     ObjectStore objects() throws InterruptedException;
 
-    /**
-     * Makes a free store this cluster's. Fails for the store of another cluster, where nothing may be written.
-     *
-     * @return false when the store belongs to this cluster before a recovery. Nothing may be deleted there
-     */
-    boolean claim() throws InterruptedException;
+    /** Makes a free store this cluster's. Fails for the store of another cluster, where nothing may be written. */
+    Owner claim() throws InterruptedException;
 
     /** Takes the store over from this cluster before its recovery. */
     void takeOver() throws InterruptedException;

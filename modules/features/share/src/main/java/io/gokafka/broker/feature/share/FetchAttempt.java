@@ -140,6 +140,7 @@ final class FetchAttempt {
         boolean hasRecords = false;
         boolean hasFailed = false;
         for (Part part : parts) {
+            part.failure = null;
             try {
                 Optional<ShareQueue> queue = queueOf(part);
                 if (queue.isPresent() && records > 0 && (bytes > 0 || !hasRecords)) {
@@ -156,7 +157,8 @@ final class FetchAttempt {
                 }
             } catch (RuntimeException e) {
                 fail(part, e);
-                hasFailed = true;
+                // A client asks again at once, so a failed read from tiered storage is told only when the wait ends.
+                hasFailed |= !(e instanceof RequestException failed && failed.code() == ErrorCode.STORAGE_ERROR);
             }
         }
         return hasRecords || hasFailed;

@@ -7,8 +7,6 @@ import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
-import io.gokafka.api.storage.LogBounds;
-import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.HostedPartition;
@@ -37,7 +35,7 @@ final class RecoveredShares {
     /** Asks nobody for a partition that was never recovered. Blocks. */
     static void rewind(ShareState.Key key, HostedPartition hosted, ShareCoordinators calls)
             throws InterruptedException {
-        List<DescribeLeaders.Recovery> recoveries = recoveries(hosted.replica().log());
+        List<DescribeLeaders.Recovery> recoveries = recoveries(hosted);
         if (recoveries.isEmpty()) {
             return;
         }
@@ -101,12 +99,12 @@ final class RecoveredShares {
     }
 
     /** Retention may have deleted the entry that shows a recovery. All records are new then for a state from far earlier terms. */
-    private static List<DescribeLeaders.Recovery> recoveries(PartitionLog log) {
-        List<DescribeLeaders.Recovery> recoveries = new ArrayList<>(Recoveries.in(log));
-        LogBounds bounds = log.bounds();
-        long lastDeleted = log.termAt(bounds.firstIndex() - 1);
+    private static List<DescribeLeaders.Recovery> recoveries(HostedPartition hosted) {
+        List<DescribeLeaders.Recovery> recoveries = new ArrayList<>(Recoveries.of(hosted));
+        long lastDeleted = Recoveries.termAtStart(hosted);
         if (ReplicaGroup.wasLedAloneBetween(0, lastDeleted)) {
-            recoveries.addFirst(new DescribeLeaders.Recovery(lastDeleted, bounds.startOffset(), 0));
+            recoveries.addFirst(
+                    new DescribeLeaders.Recovery(lastDeleted, hosted.reader().logStartOffset(), 0));
         }
         return recoveries;
     }

@@ -18,13 +18,14 @@ import io.gokafka.broker.feature.backups.store.StoreChecks;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.PortableStates;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Begins a restore, unless the restore is bound to fail. For the metadata's leader; safe for use by several threads; blocks. */
-public record RestoreChecks(ClusterCaller cluster, PortableStates states, Archives archives) {
+public record RestoreChecks(ClusterCaller cluster, PortableStates states, Archives archives, InstantSource clock) {
     private static final long MEGABYTE = 1_000_000;
 
     /** See {@link RestoreBackup}. The request's store is normalized and allowed. */
@@ -85,7 +86,7 @@ public record RestoreChecks(ClusterCaller cluster, PortableStates states, Archiv
             }
             CreateTopic trial = plan.creation(topic, cluster.image(), archives.hasOwn(), true);
             var _ = cluster.committed(cluster.kernel().metadata().createTopic(trial));
-            long bytes = RestorePlan.diskBytes(topic, trial.configs());
+            long bytes = RestorePlan.diskBytes(topic, trial.configs(), clock.millis());
             size = new Size(size.once() + bytes, size.replicated() + bytes * trial.replicationFactor());
         }
         return size;

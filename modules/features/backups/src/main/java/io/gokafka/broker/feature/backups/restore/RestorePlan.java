@@ -102,17 +102,29 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
     }
 
     /** About what one replica of each partition of a topic takes on the disks, with the settings of the new topic. */
-    static long diskBytes(Point.Topic topic, Map<String, String> configs) {
+    static long diskBytes(Point.Topic topic, Map<String, String> configs, long now) {
         TopicConfig config = DynamicSettings.USUAL_TOPIC.with(configs);
         TopicConfig.Retention local = config.tiering().local();
         if (!config.tiering().uploads() || (local.maxBytes() < 0 && local.maxAgeMillis() < 0)) {
             return topic.bytes();
         }
-        long most =
-                Math.clamp(local.maxBytes(), 0, topic.bytes()) + config.log().segmentBytes();
         return topic.logs().stream()
-                .mapToLong(log -> Math.min(most, LogObject.bytesOf(log.objects())))
+                .mapToLong(log -> Math.min(
+                        LogObject.bytesOf(log.objects()),
+                        localBytes(log, local, now) + config.log().segmentBytes()))
                 .sum();
+    }
+
+    /** An object that a backup has uploaded tells no time, so its records count as recent. */
+    private static long localBytes(Point.Log log, TopicConfig.Retention local, long now) {
+        long recent = log.objects().stream()
+                .filter(object -> local.maxAgeMillis() < 0
+                        || object.tiered()
+                                .map(tiered -> tiered.maxTimestamp() >= now - local.maxAgeMillis())
+                                .orElse(true))
+                .mapToLong(LogObject::size)
+                .sum();
+        return local.maxBytes() < 0 ? recent : Math.min(recent, local.maxBytes());
     }
 
     /** The brokers that can take replicas. */

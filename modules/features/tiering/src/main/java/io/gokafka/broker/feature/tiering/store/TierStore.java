@@ -30,7 +30,17 @@ public record TierStore(SharedStore shared, StoreMeter meter) {
 
     /** Puts a small object with a name beside a partition's objects. */
     public void mark(TierLog log, String name) throws InterruptedException {
-        put(log.prefix() + name, StandardCharsets.UTF_8.encode(name + "\n"));
+        mark(log, name, StandardCharsets.UTF_8.encode(name + "\n"));
+    }
+
+    /** Puts an object with a name and a content beside a partition's objects. */
+    public void mark(TierLog log, String name, ByteBuffer content) throws InterruptedException {
+        put(log.prefix() + name, content);
+    }
+
+    /** The content of a mark; empty when the store lacks the mark. */
+    public Optional<ByteBuffer> marked(TierLog log, String name, int maxBytes) throws InterruptedException {
+        return meter.count(Kind.GET, () -> shared.objects().read(log.prefix() + name, 0, maxBytes));
     }
 
     private void put(String key, ByteBuffer content) throws InterruptedException {

@@ -12,9 +12,8 @@ import java.util.Optional;
  *
  * @param term the leader's
  * @param terms where the terms of the partition's log begin
- * @param agreedTerm an operator has agreed to the recoveries before this term
  */
-record Judge(TierList list, long logStart, long term, List<TierList.Term> terms, long agreedTerm) {
+record Judge(TierList list, long logStart, long term, List<TierList.Term> terms, Agreement agreement) {
     /** What is known of an object. */
     enum Verdict {
         /** The list has the object, or may get it. */
@@ -54,13 +53,22 @@ record Judge(TierList list, long logStart, long term, List<TierList.Term> terms,
      * directories skip none, but a leader uploads only committed records, so no later term begins within its objects.
      */
     boolean showsRecovery(ObjectName object) {
-        if (ReplicaGroup.wasLedAloneBetween(Math.max(object.term(), agreedTerm), term)) {
-            return true;
-        }
-        return object.term() >= agreedTerm
-                && (object.term() > term
-                        || terms.stream()
-                                .anyMatch(later -> later.term() > object.term() && later.offset() < object.end()));
+        long agreedTerm = agreement.term() <= term ? agreement.term() : 0;
+        return ReplicaGroup.wasLedAloneBetween(Math.max(object.term(), agreedTerm), term)
+                || (!agreement.covers(object) && contradictsTerms(object));
+    }
+
+    /** Whether an object may belong to a lost history, and so may show the same recovery later. */
+    boolean needsAgreement(ObjectName object) {
+        boolean isListed = listedAt(object)
+                .filter(each -> each.id() == object.id() || each.isIndex())
+                .isPresent();
+        return contradictsTerms(object) || object.number() >= list.changes() || (!isListed && object.end() > logStart);
+    }
+
+    private boolean contradictsTerms(ObjectName object) {
+        return object.term() > term
+                || terms.stream().anyMatch(later -> later.term() > object.term() && later.offset() < object.end());
     }
 
     /** How many objects the list needs in the store. */

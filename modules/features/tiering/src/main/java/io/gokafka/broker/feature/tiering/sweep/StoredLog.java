@@ -4,7 +4,6 @@ import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierLog;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** What one listing of the store has shown of a partition. For one thread at a time. */
 final class StoredLog {
@@ -14,10 +13,10 @@ final class StoredLog {
     /** Marks a partition that the metadata does not know, and whose deletion an operator has allowed. */
     static final String RELEASED = "released";
 
-    /** With a term, marks the recoveries to which an operator has agreed. */
-    static final String AGREED = "agreed-";
+    /** Has the partition's {@link Agreement}. */
+    static final String AGREED = "agreed";
 
-    private static final Pattern MARK = Pattern.compile(HELD + "|" + RELEASED + "|" + AGREED + "\\d{1,18}");
+    private static final Set<String> MARKS = Set.of(HELD, RELEASED, AGREED);
 
     private final TierLog log;
     private final Set<String> marks = new TreeSet<>();
@@ -29,7 +28,7 @@ final class StoredLog {
 
     void add(String key) {
         String name = key.substring(key.lastIndexOf('/') + 1);
-        if (MARK.matcher(name).matches()) {
+        if (MARKS.contains(name)) {
             marks.add(name);
         } else if (ObjectName.ofKey(key).isPresent()) {
             objects++;
@@ -46,14 +45,5 @@ final class StoredLog {
 
     Set<String> marks() {
         return marks;
-    }
-
-    /** 0 without an agreement. */
-    long agreedTerm() {
-        return marks.stream()
-                .filter(mark -> mark.startsWith(AGREED))
-                .mapToLong(mark -> Long.parseLong(mark.substring(AGREED.length())))
-                .max()
-                .orElse(0);
     }
 }

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FindUnlistedObjects;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.feature.tiering.store.BadObjectException;
 import io.gokafka.broker.feature.tiering.store.Problems;
 import io.gokafka.broker.feature.tiering.store.StoreMeter;
@@ -53,7 +54,7 @@ final class Sweep {
     /** Deletes what nothing needs. Returns the number of partitions whose deletion waits for an operator. */
     int delete() throws InterruptedException {
         Collection<StoredLog> stored = list();
-        if (stored.isEmpty() || !store.shared().claim()) {
+        if (stored.isEmpty() || store.shared().claim() == SharedStore.Owner.BEFORE_RECOVERY) {
             return stored.size();
         }
         // After the listing, so the image knows the topic of each listed object, unless the metadata has gone back.
@@ -83,7 +84,7 @@ final class Sweep {
     /** Lets the next sweep delete what has waited for an operator. Returns the number of those partitions. */
     int agree() throws InterruptedException {
         Collection<StoredLog> stored = list();
-        boolean wasRecovered = !store.shared().claim();
+        boolean wasRecovered = store.shared().claim() == SharedStore.Owner.BEFORE_RECOVERY;
         ClusterImage image = cluster.confirmedImage();
         int agreed = 0;
         for (StoredLog each : stored) {
@@ -127,9 +128,9 @@ final class Sweep {
         if (stored.marks().contains(StoredLog.HELD)) {
             return false;
         }
-        FindUnlistedObjects.Result found = askLeader(topic.get(), stored, stored.objects());
+        FindUnlistedObjects.Result found = askLeader(topic.get(), stored, stored.objects(), false);
         while (!found.isRecovered() && deleteUnneeded(found.keys()) == UnlistedSearch.MAX_KEYS) {
-            found = askLeader(topic.get(), stored, -1);
+            found = askLeader(topic.get(), stored, -1, false);
         }
         if (found.isRecovered()) {
             store.mark(stored.log(), StoredLog.HELD); // retention may remove the signs of the recovery
@@ -145,22 +146,11 @@ final class Sweep {
             }
             return !isDeleted(stored, image);
         }
-        FindUnlistedObjects.Result found = askLeader(topic.get(), stored, -1);
-        if (!found.isRecovered() && !stored.marks().contains(StoredLog.HELD)) {
-            return false;
-        }
-        String agreed = StoredLog.AGREED + found.termToAgree();
-        store.mark(stored.log(), agreed);
-        for (String old : stored.marks()) {
-            if (!old.equals(agreed)) {
-                store.delete(stored.log().prefix() + old);
-            }
-        }
-        return true;
+        return askLeader(topic.get(), stored, -1, true).isRecovered();
     }
 
-    private FindUnlistedObjects.Result askLeader(ClusterImage.Topic topic, StoredLog stored, long objects)
-            throws InterruptedException {
+    private FindUnlistedObjects.Result askLeader(
+            ClusterImage.Topic topic, StoredLog stored, long objects, boolean agrees) throws InterruptedException {
         KernelServices kernel = cluster.kernel();
         int number = stored.log().partition();
         BrokerId leader = kernel.directory()
@@ -170,7 +160,7 @@ final class Sweep {
                         () -> new RequestException(
                                 ErrorCode.NO_LEADER,
                                 "a tiered partition has no leader; try again when 'gokafka status' shows none without a leader"));
-        FindUnlistedObjects request = new FindUnlistedObjects(topic.id(), number, objects, stored.agreedTerm());
+        FindUnlistedObjects request = new FindUnlistedObjects(topic.id(), number, objects, agrees);
         FindUnlistedObjects.Result found = leader.equals(kernel.self())
                 ? cluster.ask(leader, request, ANSWER_TIMEOUT)
                 : kernel.peers()

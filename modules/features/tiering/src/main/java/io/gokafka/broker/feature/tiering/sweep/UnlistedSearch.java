@@ -12,6 +12,7 @@ import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.tier.TierLog;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,12 @@ public final class UnlistedSearch {
     private final PriorityQueue<String> unlisted = new PriorityQueue<>(Comparator.<String>reverseOrder());
 
     private final Map<TieredObject, Integer> storedInIndex = new LinkedHashMap<>();
+    private final Set<Long> toAgree = new HashSet<>();
     private boolean isRecovered;
+
+    // Of the objects to which no operator has agreed.
     private long highestTerm;
-
-    /** Of the objects to whose terms no operator has agreed. */
     private long highestEnd;
-
     private long highestNumber;
 
     /** Asks nothing yet. */
@@ -56,22 +57,30 @@ public final class UnlistedSearch {
         long term = partition.replica().role().term();
         proveLeadership(term);
         TierList list = tier.list();
-        Judge judge = new Judge(list, partition.reader().committedLogStart(), term, tier.terms(), request.agreedTerm());
-        if (request.storedObjects() != judge.listedObjects()) {
-            store.list(log.prefix(), key -> {
-                isRecovered |= key.equals(log.prefix() + StoredLog.HELD);
-                ObjectName.ofKey(key).ifPresent(object -> judge(judge, key, object));
-            });
-            askIndexes(judge);
-            proveLeadership(term);
-            // A leader uploads only committed records, and numbers an object by the committed list.
-            isRecovered |= highestEnd > partition.reader().highWatermark()
-                    || highestNumber > tier.list().changes();
+        long logStart = partition.reader().committedLogStart();
+        List<TierList.Term> terms = tier.terms();
+        Judge judge = new Judge(list, logStart, term, terms, Agreement.NONE);
+        if (request.agrees() || request.storedObjects() != judge.listedObjects()) {
+            compare(new Judge(list, logStart, term, terms, Agreement.read(store, log)));
+        }
+        if (request.agrees() && isRecovered) {
+            new Agreement(term, toAgree).write(store, log);
+            store.delete(log.prefix() + StoredLog.HELD);
         }
         return new FindUnlistedObjects.Result(
-                isRecovered ? List.of() : unlisted.stream().sorted().toList(),
-                isRecovered,
-                Math.max(highestTerm, term) + 1);
+                isRecovered ? List.of() : unlisted.stream().sorted().toList(), isRecovered);
+    }
+
+    private void compare(Judge judge) throws InterruptedException {
+        store.list(log.prefix(), key -> {
+            isRecovered |= key.equals(log.prefix() + StoredLog.HELD);
+            ObjectName.ofKey(key).ifPresent(object -> judge(judge, key, object));
+        });
+        askIndexes(judge);
+        proveLeadership(judge.term());
+        // A leader uploads only committed records, and numbers an object by the committed list.
+        isRecovered |= highestEnd > partition.reader().highWatermark()
+                || highestNumber > partition.tier().list().changes();
     }
 
     /**
@@ -79,7 +88,8 @@ public final class UnlistedSearch {
      * history, and could later not be told from a failed upload.
      */
     public void holdIfTermIsUsed(long term) throws InterruptedException {
-        forEachStored((_, object) -> highestTerm = Math.max(highestTerm, object.term()));
+        Agreement agreement = Agreement.read(store, log);
+        forEachStored((_, object) -> note(object, agreement));
         proveLeadership(term);
         if (highestTerm >= term) {
             store.mark(log, StoredLog.HELD);
@@ -97,12 +107,20 @@ public final class UnlistedSearch {
         store.list(log.prefix(), key -> ObjectName.ofKey(key).ifPresent(object -> action.accept(key, object)));
     }
 
-    private void judge(Judge judge, String key, ObjectName object) {
-        isRecovered |= judge.showsRecovery(object);
-        highestTerm = Math.max(highestTerm, object.term());
-        if (object.term() >= judge.agreedTerm()) {
+    private void note(ObjectName object, Agreement agreement) {
+        if (!agreement.covers(object)) {
+            highestTerm = Math.max(highestTerm, object.term());
             highestEnd = Math.max(highestEnd, object.end());
             highestNumber = Math.max(highestNumber, object.number());
+        }
+    }
+
+    private void judge(Judge judge, String key, ObjectName object) {
+        isRecovered |= judge.showsRecovery(object);
+        note(object, judge.agreement());
+        if (toAgree.size() < Agreement.MAX_OBJECTS
+                && (judge.agreement().covers(object) || judge.needsAgreement(object))) {
+            toAgree.add(object.id());
         }
         switch (judge.verdictOn(object)) {
             case NEEDED -> {}

@@ -5,6 +5,7 @@ import io.gokafka.api.request.CheckTieringOff;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TieredObject;
+import io.gokafka.broker.feature.tiering.store.BadObjectException;
 import io.gokafka.broker.feature.tiering.store.ObjectBuilder;
 import io.gokafka.broker.feature.tiering.store.ObjectFormat;
 import io.gokafka.broker.feature.tiering.store.Upload;
@@ -15,12 +16,14 @@ import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.tier.TierChange;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.topic.TopicConfig;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What a partition's leader does for tiered storage in one term. Each step blocks, and decides from the committed list. For one thread at a time. */
 final class LeaderSteps {
+    private static final System.Logger LOG = System.getLogger(LeaderSteps.class.getName());
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final UploadParts parts;
@@ -58,7 +61,8 @@ final class LeaderSteps {
         TopicConfig config = partition.config();
         TierList list = tier.list();
         boolean uploads = config.tiering().uploads() && !config.cleanup().compacts();
-        noteDue(uploads && clock.isDue());
+        boolean isDue = uploads && clock.isDue();
+        noteDue(isDue || (uploads && clock.isHeldBack()));
         if (!isTermChecked) {
             return List.of(() -> UploadParts.withPermit(parts.smallCalls(), this::checkTerm));
         }
@@ -66,9 +70,7 @@ final class LeaderSteps {
             return list.isEmpty() ? List.of() : List.of(this::clear);
         }
         List<UploadParts.Step> steps = new ArrayList<>();
-        if (uploads
-                && !list.isEmpty()
-                && tier.localStartBy(config, list.end()) > Math.max(list.localStart(), list.start())) {
+        if (uploads && !list.isEmpty() && wantedLocalStart(list) > Math.max(list.localStart(), list.start())) {
             steps.add(() -> UploadParts.withPermit(parts.smallCalls(), this::moveLocalStart));
         }
         if (!list.isEmpty() && list.objects().getFirst().isIndex()) {
@@ -77,10 +79,14 @@ final class LeaderSteps {
         if (!IndexPlan.next(list.objects()).isEmpty()) {
             steps.add(() -> UploadParts.withPermit(parts.smallCalls(), this::makeIndex));
         }
-        if (isUploadDue) {
+        if (isDue) {
             steps.add(() -> UploadParts.withPermit(parts.uploads(), this::upload));
         }
         return steps;
+    }
+
+    private long wantedLocalStart(TierList list) {
+        return tier.freesAllUploaded() ? list.end() : tier.localStartBy(partition.config(), list.end());
     }
 
     private void noteDue(boolean isDue) {
@@ -107,7 +113,7 @@ final class LeaderSteps {
         TierChange.Append change;
         try (var _ = parts.memory().reserveAnyway(ObjectBuilder.MAX_BYTES + 2L * tier.batchBytesAt(from))) {
             ObjectBuilder builder = new ObjectBuilder();
-            PartitionTier.Cut cut = tier.read(from, ObjectBuilder.MAX_BYTES, builder::add);
+            PartitionTier.Cut cut = tier.read(from, Long.MAX_VALUE, ObjectBuilder.MAX_BYTES, builder::add);
             Upload upload = builder.finish(tier.log(), from, cut, term, number);
             requireTerm(); // the object's name says that the leader of this term had these records
             parts.store().put(upload);
@@ -127,22 +133,52 @@ final class LeaderSteps {
     private void moveLocalStart() throws InterruptedException {
         TierList list = tier.list();
         long start = Math.max(list.localStart(), list.start());
-        long wanted = tier.localStartBy(partition.config(), list.end());
+        long wanted = wantedLocalStart(list);
         if (wanted <= start) {
             return;
         }
-        long from =
-                Math.clamp(foundBelow, start, wanted - 1); // the last object again, because the store may be down now
+        // The last object is looked for again, because the store may be down now.
+        long from = Math.clamp(foundBelow, start, wanted - 1);
         for (TieredObject listed :
                 list.from(from).stream().takeWhile(each -> each.from() < wanted).toList()) {
             for (TieredObject object : listed.isIndex() ? parts.store().listed(tier.log(), listed) : List.of(listed)) {
                 if (object.end() > from && object.from() < wanted) {
-                    parts.store().require(tier.log(), object);
+                    requireOrUpload(object);
                     foundBelow = object.end();
                 }
             }
         }
-        commit(new TierChange.MoveLocalStart(list.changes(), wanted));
+        commit(new TierChange.MoveLocalStart(list.changes(), wanted, tier.recoveriesUpTo(wanted)));
+    }
+
+    private void requireOrUpload(TieredObject object) throws InterruptedException {
+        try {
+            parts.store().require(tier.log(), object);
+        } catch (BadObjectException lost) {
+            if (object.from() < partition.replica().log().bounds().startOffset()) {
+                throw lost;
+            }
+            UploadParts.withPermit(parts.uploads(), () -> uploadAgain(object, lost));
+            parts.store().require(tier.log(), object);
+        }
+    }
+
+    /** The same batches give the same bytes, and so the listed key. */
+    private void uploadAgain(TieredObject object, BadObjectException lost) throws InterruptedException {
+        parts.gate().pass();
+        try (var _ = parts.memory().reserveAnyway(ObjectBuilder.MAX_BYTES + 2L * tier.batchBytesAt(object.from()))) {
+            ObjectBuilder builder = new ObjectBuilder();
+            PartitionTier.Cut cut = tier.read(object.from(), object.end(), ObjectBuilder.MAX_BYTES, builder::add);
+            Upload upload = builder.finish(tier.log(), object.from(), cut, object.term(), object.number());
+            if (!upload.object().equals(object)) {
+                throw lost;
+            }
+            parts.store().put(upload);
+            LOG.log(
+                    Level.WARNING,
+                    "the object {0} was missing or damaged, and is uploaded again",
+                    tier.log().keyOf(object));
+        }
     }
 
     private void makeIndex() throws InterruptedException {

@@ -13,6 +13,8 @@ import java.time.Duration;
 final class UploadClock {
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
+    private static final Duration WAIT_ON_FULL_DISK = Duration.ofSeconds(10);
+
     /** No setting makes a partition upload small objects more often. */
     private static final Duration MIN_WAIT = Duration.ofSeconds(1);
 
@@ -45,8 +47,15 @@ final class UploadClock {
         }
         return waited.compareTo(MIN_WAIT) >= 0
                 && (waited.compareTo(config.log().segmentAge()) >= 0
+                        || (waited.compareTo(WAIT_ON_FULL_DISK) >= 0 && tier.freesAllUploaded())
                         || tier.pending().beginsInClosedSegment()
                         || tier.localStartBy(config, stable) > next);
+    }
+
+    /** Whether an open transaction holds a full object back. For use after {@link #isDue}. */
+    boolean isHeldBack() {
+        return pendingBytes >= ObjectBuilder.MAX_BYTES
+                && partition.reader().lastStableOffset() < partition.reader().highWatermark();
     }
 
     /** Notes a listed object. The count of bytes begins as an estimate, and is exact once no record is left. */

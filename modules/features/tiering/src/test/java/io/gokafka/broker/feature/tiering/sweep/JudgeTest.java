@@ -9,6 +9,7 @@ import io.gokafka.broker.feature.tiering.sweep.Judge.Verdict;
 import io.gokafka.broker.tier.ObjectName;
 import io.gokafka.broker.tier.TierList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The leader of term 7 has the offsets from 15 on. Term 5 ends at offset 40. */
@@ -17,8 +18,8 @@ final class JudgeTest {
     private static final TieredObject INDEX = object(20, 40, 5, 8, 2);
     private static final TieredObject LAST = object(40, 50, 7, 9, 0);
     private static final List<TierList.Term> TERMS = List.of(new TierList.Term(5, 10), new TierList.Term(7, 40));
-    private static final TierList LIST = new TierList(10, 15, 20, List.of(FIRST, INDEX, LAST), TERMS);
-    private static final Judge JUDGE = new Judge(LIST, 15, 7, TERMS, 0);
+    private static final TierList LIST = new TierList(10, 15, 20, List.of(FIRST, INDEX, LAST), TERMS, List.of());
+    private static final Judge JUDGE = new Judge(LIST, 15, 7, TERMS, Agreement.NONE);
 
     private static TieredObject object(long from, long end, long term, long number, int objects) {
         return new TieredObject(from, end, term, number, 100 * from + number, 1, 0, 1, 0, 0, objects);
@@ -44,7 +45,7 @@ final class JudgeTest {
         assertEquals(Verdict.UNLISTED, JUDGE.verdictOn(other(20, 40, 5, 7, true)), "another index has its objects");
         assertEquals(
                 Verdict.UNLISTED,
-                new Judge(LIST, 15, 8, TERMS, 0).verdictOn(other(50, 60, 7, 10, false)),
+                new Judge(LIST, 15, 8, TERMS, Agreement.NONE).verdictOn(other(50, 60, 7, 10, false)),
                 "its term has ended");
     }
 
@@ -54,14 +55,22 @@ final class JudgeTest {
         assertFalse(JUDGE.showsRecovery(other(50, 60, 7, 10, false)));
         assertTrue(JUDGE.showsRecovery(other(30, 41, 5, 3, false)), "term 5 had more records");
         assertTrue(JUDGE.showsRecovery(other(50, 60, 8, 10, false)), "there was a later term");
-        assertTrue(new Judge(LIST, 15, 70_000, TERMS, 0).showsRecovery(ObjectName.of(FIRST)));
+        assertTrue(new Judge(LIST, 15, 70_000, TERMS, Agreement.NONE).showsRecovery(ObjectName.of(FIRST)));
     }
 
     @Test
     void anAgreementCoversEarlierRecoveriesOnly() {
-        assertFalse(new Judge(LIST, 15, 7, TERMS, 7).showsRecovery(other(30, 41, 5, 3, false)));
-        assertFalse(new Judge(LIST, 15, 7, TERMS, 9).showsRecovery(other(50, 60, 8, 10, false)));
-        assertFalse(new Judge(LIST, 15, 70_000, TERMS, 70_000).showsRecovery(ObjectName.of(FIRST)));
-        assertTrue(new Judge(LIST, 15, 140_000, TERMS, 70_000).showsRecovery(ObjectName.of(FIRST)));
+        Agreement agreed = new Agreement(7, Set.of(-1L));
+        assertTrue(JUDGE.needsAgreement(other(50, 60, 7, 10, false)));
+        assertFalse(JUDGE.needsAgreement(ObjectName.of(LAST)));
+        assertTrue(
+                new Judge(LIST, 15, 7, TERMS, agreed).showsRecovery(new ObjectName(30, 41, 5, 3, 2, false)),
+                "a later restore has gone back before the agreement");
+        assertFalse(new Judge(LIST, 15, 7, TERMS, agreed).showsRecovery(other(30, 41, 5, 3, false)));
+        assertFalse(new Judge(LIST, 15, 7, TERMS, agreed).showsRecovery(other(50, 60, 8, 10, false)));
+        assertFalse(new Judge(LIST, 15, 70_000, TERMS, new Agreement(70_000, Set.of()))
+                .showsRecovery(ObjectName.of(FIRST)));
+        assertTrue(new Judge(LIST, 15, 140_000, TERMS, new Agreement(70_000, Set.of()))
+                .showsRecovery(ObjectName.of(FIRST)));
     }
 }
