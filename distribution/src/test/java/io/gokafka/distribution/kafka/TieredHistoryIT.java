@@ -11,6 +11,7 @@ import io.gokafka.tck.objects.SeaweedFs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -69,7 +70,7 @@ final class TieredHistoryIT {
             String topic = kafka.topic(
                     PARTITIONS,
                     Map.of("remote.storage.enable", "true", "local.retention.bytes", "16000000", "retention.ms", "-1"));
-            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(kafka, topic));
+            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(kafka, topic, RECORDS));
 
             awaitPart(2, writing);
             replace(cluster, cluster.leader(topic, 0));
@@ -83,8 +84,29 @@ final class TieredHistoryIT {
             replace(cluster, cluster.leader(topic, 1));
             writing.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
-            readWithJava(kafka, topic);
+            readWithJava(kafka, topic, RECORDS);
             readWithLibrdkafka(kafka, topic);
+        }
+    }
+
+    @Test
+    void aFollowerWithAFullDiskReturnsWhenTheRecordsAreTiered() throws Exception {
+        SmallDisk.assumePossible();
+        String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
+        try (TestCluster cluster = new TestCluster(folder, "object-store=" + store, "segment-bytes=16MiB")) {
+            cluster.add();
+            cluster.add();
+            BrokerNode small = cluster.add();
+            var _ = small.onSmallDisk(300);
+            cluster.startAll();
+            Kafka kafka = Kafka.of(cluster);
+            String topic = kafka.topic(PARTITIONS, Map.of("retention.ms", "-1"));
+            int records = 400_000_000 / RECORD_BYTES;
+            write(kafka, topic, records);
+
+            cluster.run("topics", "alter", topic, "--config", "remote.storage.enable=true");
+            cluster.awaitInSync(small);
+            readWithJava(kafka, topic, records);
         }
     }
 
@@ -103,14 +125,14 @@ final class TieredHistoryIT {
         cluster.awaitInSync(victim);
     }
 
-    private void write(Kafka kafka, String topic) {
+    private void write(Kafka kafka, String topic, int records) {
         byte[] value = new byte[RECORD_BYTES];
         new Random(1).nextBytes(value);
         List<Exception> failures = new CopyOnWriteArrayList<>();
         int patience = (int) TIMEOUT.toMillis();
         try (KafkaProducer<byte[], byte[]> producer = kafka.byteProducer(
                 "batch.size", 500_000, "linger.ms", 20, "delivery.timeout.ms", patience, "max.block.ms", patience)) {
-            for (int i = 0; i < RECORDS; i++) {
+            for (int i = 0; i < records; i++) {
                 byte[] key = Integer.toString(i).getBytes(StandardCharsets.UTF_8);
                 var _ = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, key, value), (_, failure) -> {
                     Optional.ofNullable(failure).ifPresent(failures::add);
@@ -135,20 +157,20 @@ final class TieredHistoryIT {
         }
     }
 
-    private static void readWithJava(Kafka kafka, String topic) {
+    private static void readWithJava(Kafka kafka, String topic, int records) {
         Order order = new Order();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         try (KafkaConsumer<byte[], byte[]> consumer = kafka.byteConsumer()) {
             consumer.assign(IntStream.range(0, PARTITIONS)
                     .mapToObj(each -> new TopicPartition(topic, each))
                     .toList());
-            while (order.seen() < RECORDS && System.nanoTime() - deadline < 0) {
+            while (order.seen() < records && System.nanoTime() - deadline < 0) {
                 consumer.poll(Duration.ofSeconds(1))
                         .forEach(each -> order.see(
                                 each.partition(), each.offset(), new String(each.key(), StandardCharsets.UTF_8)));
             }
         }
-        assertEquals(RECORDS, order.seen());
+        assertEquals(records, order.seen());
     }
 
     private void readWithLibrdkafka(Kafka kafka, String topic) throws IOException {

@@ -137,10 +137,9 @@ class TopicConfigIT {
         assertEquals("compact", describe(topic).get("cleanup.policy").value());
         alter(topic, set("retention.ms", "300000"), set("file.delete.delay.ms", "1000"));
         assertEquals("300000", describe(topic).get("retention.ms").value());
-        for (String promise : List.of("remote.storage.enable", "unclean.leader.election.enable")) {
-            var fault = assertThrows(InvalidConfigurationException.class, () -> alter(topic, set(promise, "true")));
-            assertTrue(fault.getMessage().contains(promise), fault.getMessage());
-        }
+        String promise = "unclean.leader.election.enable";
+        var fault = assertThrows(InvalidConfigurationException.class, () -> alter(topic, set(promise, "true")));
+        assertTrue(fault.getMessage().contains(promise), fault.getMessage());
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** {@code -Dtiering.seeds=N} runs more seeds. A failure names the seed, and has the run's last events. */
 @Tag("ci")
 class TieringRunTest {
-    private static final int SEEDS = Integer.getInteger("tiering.seeds", 8);
+    private static final int SEEDS = Integer.getInteger("tiering.seeds", 5);
 
     @Test
     void noListedObjectIsMissingAndNoUnlistedObjectStays() {

@@ -164,7 +164,6 @@ final class TopicConfigTest {
     @Test
     void whatWouldBreakAPromiseIsRefusedByNameInAnyCase() {
         for (Map.Entry<String, String> set : Map.of(
-                        "remote.storage.enable", "true",
                         "unclean.leader.election.enable", "true",
                         "message.timestamp.difference.max.ms", "1000")
                 .entrySet()) {
