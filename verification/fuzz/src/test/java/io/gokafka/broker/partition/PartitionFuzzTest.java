@@ -5,12 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.Compression;
+import io.gokafka.api.record.ControlBatch;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.record.TransactionMarker;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.TieredObject;
 import io.gokafka.api.storage.LogConfig;
+import io.gokafka.broker.tier.TierChange;
+import io.gokafka.broker.tier.TierCodec;
+import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.fuzz.Fuzz;
 import io.gokafka.fuzz.Repairs;
@@ -70,6 +76,27 @@ class PartitionFuzzTest {
                 .refuses(hex("03" + "00".repeat(40) + "ff")) // a count of steps with the sign bit
                 .refuses(hex("01ffffffff")) // -1 producers
                 .refuses(hex("0100000000" + "07")) // a producer that the count leaves out
+                .run();
+    }
+
+    @Test
+    void tieredObjects() throws Exception {
+        TieredObject object = new TieredObject(0, 10, 1, 0, 7, 90, 3, 50, 8, 8, 0);
+        List<TierChange> changes = List.of(
+                new TierChange.Append(0, object, List.of(new TierList.Term(1, 0))),
+                new TierChange.MoveLocalStart(1, 10, List.of(new DescribeLeaders.Recovery(1, 0, 5))),
+                new TierChange.Replace(2, List.of(object)));
+        Fuzz.of("tier-change", TierCodec::change)
+                .refusesWith(InvalidBatchException.class)
+                .samples(changes.stream()
+                        .map(change ->
+                                ControlBatch.of(TierCodec.toBatch(change, 0)).value())
+                        .toList())
+                .run();
+        Fuzz.of("tier-list", TierCodec::list)
+                .refusesWith(InvalidBatchException.class)
+                .samples(List.of(
+                        TierCodec.toBytes(TierList.NONE.after(changes.get(0)).after(changes.get(1)))))
                 .run();
     }
 
