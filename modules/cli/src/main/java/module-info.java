@@ -40,6 +40,8 @@ module io.gokafka.cli {
             jcommander;
     opens io.gokafka.cli.command.storage to
             jcommander;
+    opens io.gokafka.cli.command.tiering to
+            jcommander;
     opens io.gokafka.cli.command.topics to
             jcommander;
     opens io.gokafka.cli.command.transactions to

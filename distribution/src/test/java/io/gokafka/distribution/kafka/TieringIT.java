@@ -92,6 +92,7 @@ final class TieringIT {
             assertEquals(committed, keys(Reading.committed(kafka, topic, 0)));
             assertEquals(
                     2 * TRANSACTIONS * RECORDS, Reading.all(kafka, topic, 0).size());
+            assertTrue(cluster.run("tiering", "status").contains(topic));
             assertTrue(cluster.run("topics", "describe", topic).contains("Tiered storage:"));
             try (GokafkaClient client = cluster.connect()) {
                 Await.until(

@@ -24,7 +24,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
     private static final int MOST_ABORTED = 10_000;
 
     /** An answer holds the downloads of its tiered partitions in the cache until the client has read the answer. */
-    private static final int MOST_TIERED = 16;
+    static final int MOST_TIERED = 16;
 
     private final TopicLookup lookup;
     private final Failures failures;
@@ -86,7 +86,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                 return true;
             }
             PartitionReader.Download download = reader.download(offset, isolation);
-            reads += download == PartitionReader.Download.DONE ? 1 : 0;
+            reads += download == PartitionReader.Download.FAILED ? 0 : 1;
             boolean isRunning = mayWait && download == PartitionReader.Download.RUNNING;
             isAnyRunning |= isRunning;
             return isRunning;

@@ -81,6 +81,18 @@ final class WatchedPartitions implements FetchWatch {
         return changed;
     }
 
+    /** A failed download is told only after the wait, or clients would ask again without a pause. */
+    private boolean isDownloaded(TopicPartition name, PartitionReader reader, long offset, Fetch request) {
+        if (loading.size() == FetchHandler.MOST_TIERED) {
+            return false;
+        }
+        PartitionReader.Download download = reader.download(offset, request.isolation());
+        if (download == PartitionReader.Download.RUNNING) {
+            loading.add(name);
+        }
+        return download == PartitionReader.Download.DONE;
+    }
+
     private long missingBytes(Fetch request, int minBytes) {
         long missing = minBytes;
         loading.clear();
@@ -96,11 +108,8 @@ final class WatchedPartitions implements FetchWatch {
                 } else if (from.offset() >= mark.highWatermark()) {
                     each.remove();
                 } else if (from.offset() < mark.end() && partition.reader().isTiered(from.offset())) {
-                    switch (partition.reader().download(from.offset(), request.isolation())) {
-                        case DONE -> missing = 0;
-                        case RUNNING -> loading.add(name);
-                        case FAILED -> {} // the error comes after the wait, or clients would ask again without a pause
-                    }
+                    missing =
+                            missing > 0 && isDownloaded(name, partition.reader(), from.offset(), request) ? 0 : missing;
                 } else if (missing > 0) {
                     missing -= bytes(partition.reader(), from, request.isolation(), mark, missing);
                 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Parts of objects in memory, and their downloads.
  *
  * <p>Downloads that readers wait for begin in their order, when there is memory. A part that a reader has asked for stays until that reader has
- * finished the part or is gone. Otherwise many readers would push out each other's parts before any part is read. Reading ahead only takes
+ * finished the part or is gone. Otherwise many readers would push out each other's parts before any part is read. A download that has waited for a second also pushes out parts that were in memory for a second, so slow readers starve nobody. Reading ahead only takes
  * memory that nobody waits for.
  *
  * <p>Threading: safe for use by several threads; no method waits.
@@ -34,6 +34,7 @@ final class DownloadCache {
     /** A reader that has not asked for so long is taken for gone. */
     private static final long READER_GONE = Duration.ofSeconds(4).toNanos();
 
+    private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
     private static final long KEPT = Duration.ofSeconds(30).toNanos();
     private static final long RETRY_PAUSE = Duration.ofSeconds(1).toNanos();
 
@@ -67,8 +68,9 @@ final class DownloadCache {
         /** Stays during the next download, so that each reader learns the reason. */
         @Nullable RequestException failure;
 
-        long failedAt;
+        long endedAt;
         long askedAt;
+        final long firstAskedAt;
         int leases;
         boolean isAsked;
         boolean isFinished;
@@ -76,6 +78,7 @@ final class DownloadCache {
         Entry(Part<?> part, long now) {
             this.part = part;
             this.askedAt = now;
+            this.firstAskedAt = now;
         }
     }
 
@@ -154,7 +157,7 @@ final class DownloadCache {
         }
         entry.wakes.add(wake);
         RequestException failure = entry.failure;
-        if (entry.state == State.WAITING || (entry.state == State.FAILED && now - entry.failedAt >= RETRY_PAUSE)) {
+        if (entry.state == State.WAITING || (entry.state == State.FAILED && now - entry.endedAt >= RETRY_PAUSE)) {
             entry.state = State.WAITING;
             waiting.add(entry);
             beginWaiting();
@@ -187,6 +190,8 @@ final class DownloadCache {
             boolean fits = makeRoom(bytes, this::isUnwanted)
                     || makeRoom(bytes, other -> !other.isAsked)
                     || makeRoom(bytes, other -> !other.part.hasBatches() && holdsNoBatches())
+                    || (entry.askedAt - entry.firstAskedAt >= PATIENCE
+                            && makeRoom(bytes, other -> entry.askedAt - other.endedAt >= PATIENCE))
                     || memory.used() == 0;
             if (!fits) {
                 return;
@@ -246,7 +251,7 @@ final class DownloadCache {
         entry.value = value;
         entry.state = value == null ? State.FAILED : State.LOADED;
         entry.failure = value == null ? otherwise : null;
-        entry.failedAt = now;
+        entry.endedAt = now;
         entry.askedAt = now;
         if (value == null) {
             memory.giveBack(entry.part.bytes());
@@ -268,7 +273,7 @@ final class DownloadCache {
         for (Iterator<Entry> each = entries.values().iterator(); each.hasNext(); ) {
             Entry entry = each.next();
             long idle = now - entry.askedAt;
-            if (entry.state == State.WAITING && idle > READER_GONE / 2) {
+            if (entry.state == State.WAITING && idle > PATIENCE / 2) {
                 wakes.addAll(entry.wakes); // a reader that still waits asks again, and keeps its place
             }
             if (entry.state != State.DOWNLOADING

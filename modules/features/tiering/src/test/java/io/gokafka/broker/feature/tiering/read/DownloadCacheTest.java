@@ -103,6 +103,16 @@ final class DownloadCacheTest {
     }
 
     @Test
+    void aSlowReaderOfManyPartsStarvesNoOtherReader() {
+        ask("a", "b", "c", "d", "other");
+        pass(1);
+        ask("a", "b", "c", "d", "other");
+        assertEquals("other", downloaded.getLast());
+        ask("a", "b", "c", "d");
+        assertTrue(get("other").isPresent());
+    }
+
+    @Test
     void readingAheadLeavesRoomAndGivesWayToReaders() {
         Stream.of("1", "2", "3", "4")
                 .forEach(name -> assertEquals(Optional.empty(), cache.ahead(part(name, PART, true))));
