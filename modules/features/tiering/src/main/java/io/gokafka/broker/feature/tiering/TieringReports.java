@@ -81,7 +81,7 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
                 });
         SortedSet<DescribeTiering.Partition> partitions =
                 new TreeSet<>(Comparator.comparing(DescribeTiering.Partition::topic)
-                        .thenComparing(DescribeTiering.Partition::partition));
+                        .thenComparingInt(DescribeTiering.Partition::partition));
         answers.values().forEach(answer -> partitions.addAll(answer.partitions()));
         return new DescribeTiering.Result(
                 List.copyOf(partitions),
