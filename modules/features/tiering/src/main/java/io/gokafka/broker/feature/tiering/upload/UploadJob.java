@@ -9,6 +9,7 @@ import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.tier.TierLog;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +40,7 @@ public final class UploadJob {
     public void pass() {
         HostedPartitions hosted = parts.cluster().kernel().hosted();
         // The work outlasts a switch of tiering, because it knows whether this leader has uploaded in its term.
-        for (PartitionWork work : works.values()) {
+        for (PartitionWork work : List.copyOf(works.values())) {
             TierLog log = work.partition().tier().log();
             if (!hosted.find(new ClusterImage.PartitionKey(log.topic(), log.partition()))
                     .equals(Optional.of(work.partition()))) {
