@@ -94,7 +94,8 @@ final class ShrinkingTopic {
         } else if (dice < 37) {
             search(anyOffset());
         } else if (dice < 39 && mayDelete) {
-            long below = Math.min(anyOffset(), anyOffset());
+            long drawn = anyOffset();
+            long below = Math.min(drawn, anyOffset()); // mostly low, so that a history stays
             deletableBelow = Math.max(deletableBelow, below);
             var _ = operator.askLeader(NAME, 0, new DeleteRecords(NAME, 0, below, TIMEOUT));
         } else if (!isOn || (mayDelete && cluster.chance().below(3) == 0)) {

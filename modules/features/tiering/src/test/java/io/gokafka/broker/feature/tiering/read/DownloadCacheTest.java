@@ -30,8 +30,12 @@ final class DownloadCacheTest {
     private final Set<String> failing = new HashSet<>();
     private long now;
     private int wakes;
-    private final Runnable wake = () -> wakes++;
+    private final Runnable wake = this::countWake;
     private final DownloadCache cache = new DownloadCache(memory, downloads::add, () -> now);
+
+    private void countWake() {
+        wakes++;
+    }
 
     private Part<String> part(String name, int bytes, boolean hasBatches) {
         return new Part<>(name, String.class, bytes, hasBatches, () -> {
