@@ -70,7 +70,8 @@ final class TieredHistoryIT {
             String topic = kafka.topic(
                     PARTITIONS,
                     Map.of("remote.storage.enable", "true", "local.retention.bytes", "16000000", "retention.ms", "-1"));
-            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(kafka, topic, RECORDS));
+            CompletableFuture<Void> writing =
+                    CompletableFuture.runAsync(() -> write(kafka, topic, RECORDS), Thread::startVirtualThread);
 
             awaitPart(2, writing);
             replace(cluster, cluster.leader(topic, 0));
