@@ -229,7 +229,7 @@ public final class Partition implements HostedPartition {
         trim.run();
     }
 
-    /** On the leader: retention or a client has asked to delete the records below this offset. */
+    /** On the leader: retention or a client has asked to delete the records below this offset, whether that is committed or not. */
     public long deletableBelow() {
         return deletion.deletableBelow();
     }

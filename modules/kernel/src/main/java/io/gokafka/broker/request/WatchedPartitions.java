@@ -81,7 +81,7 @@ final class WatchedPartitions implements FetchWatch {
         return changed;
     }
 
-    /** A failed download is told only after the wait, or clients would ask again without a pause. */
+    /** Whether a tiered read finds its records in memory. A failed download returns false, so the fetch waits and the client does not retry at once. */
     private boolean isDownloaded(TopicPartition name, PartitionReader reader, long offset, Fetch request) {
         if (loading.size() == FetchHandler.MOST_TIERED) {
             return false;

@@ -157,7 +157,7 @@ final class FetchAttempt {
                 }
             } catch (RuntimeException e) {
                 fail(part, e);
-                // A client asks again at once, so a failed read from tiered storage is told only when the wait ends.
+                // A client repeats a failed share fetch at once. So a storage error does not end the fetch's wait.
                 hasFailed |= !(e instanceof RequestException failed && failed.code() == ErrorCode.STORAGE_ERROR);
             }
         }

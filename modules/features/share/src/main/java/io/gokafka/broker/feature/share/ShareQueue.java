@@ -180,8 +180,8 @@ final class ShareQueue {
                 return true; // deleted meanwhile
             }
             if (e.code() == ErrorCode.OVERLOADED || (e.code() == ErrorCode.STORAGE_ERROR && !delivery.isEmpty())) {
-                return false; // no memory now, or no records from tiered storage: the member gets what it has, and asks
-                // again
+                // No memory now, or no records from tiered storage. The member gets its records so far.
+                return false;
             }
             throw e;
         }

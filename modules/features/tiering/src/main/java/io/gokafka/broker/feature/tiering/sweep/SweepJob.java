@@ -94,7 +94,7 @@ public final class SweepJob {
                         PAUSE_FOR_A_LIST.multipliedBy(sweep.lists()).toNanos());
     }
 
-    /** What an operator is told of partitions whose deletion waits. */
+    /** The warning that some partitions keep their unlisted objects after a recovery. The broker logs the warning, and the status shows the warning. */
     public static String heldSentence(int partitions) {
         return "After a recovery, no tiered object is deleted in " + partitions
                 + (partitions == 1 ? " partition" : " partitions")
