@@ -38,7 +38,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * start it later find that ready.
  *
  * <p>The brokers have {@code security=preferred}: they connect to each other by TLS, and take plain clients beside clients with TLS and
- * a password. So one cache serves plain and secured clusters.
+ * a password. So one cache serves plain and secured clusters. One command records the cache of all other commands.
  *
  * <p>Arguments: the image, and an empty folder. A single file, run by {@code java} with the Kafka clients of the image's plugin.
  */
@@ -125,6 +125,15 @@ final class Rehearsal {
         command("topics", "describe", "rehearsal");
         logIn(first);
         browse(first);
+        recordCommand();
+    }
+
+    /** Records the commands' cache. A consumer in a group over TLS needs most of the classes that other commands need. */
+    private void recordCommand() throws IOException, InterruptedException {
+        command(
+                Map.of("GOKAFKA_AOT_TRAIN", "1"),
+                "consume", "--topic", "rehearsal", "--group", "secured", "--from", "beginning", "--max-messages", "3",
+                "--command-config", secure("client.properties").toString());
     }
 
     /** What probes, Prometheus and the console ask, plain and over TLS with a password. */
@@ -254,8 +263,11 @@ final class Rehearsal {
         return builder.start();
     }
 
-    /** Runs a command of the image's; the clients' part is rehearsed elsewhere, the broker's is what counts here. */
     private void command(String... arguments) throws IOException, InterruptedException {
+        command(Map.of(), arguments);
+    }
+
+    private void command(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
         List<String> command = Stream.concat(
                         Stream.of(launcher.toString()),
                         Stream.concat(
@@ -263,7 +275,9 @@ final class Rehearsal {
                                 Stream.of(
                                         "--bootstrap-server", brokers.getFirst().grpc())))
                 .toList();
-        end(new ProcessBuilder(command).inheritIO().start());
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().putAll(environment);
+        end(builder.start());
     }
 
     private static void end(Process process) throws InterruptedException {
