@@ -244,14 +244,15 @@
           <!-- The optimising compiler would take the cores from the brokers. -->
           <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
           <properties>
-            <!-- Classes that share a cluster say that they may run at the same time: most of their time is waiting. -->
+            <!-- Classes that share a cluster say that they may run at the same time: most of their time is waiting.
+                 A third test at once starves the brokers and commands on two cores. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.mode.classes.default = same_thread
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
             </configurationParameters>
           </properties>
           <systemPropertyVariables>
