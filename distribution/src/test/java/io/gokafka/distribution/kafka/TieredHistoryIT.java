@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three brokers take ten times the size of their disks into SeaweedFS. {@code -Dtiering.gigabytes=N} chooses the history's size. */
-@Tag("long")
+/** Tiered topics with more records than the disks hold. {@code -Dtiering.gigabytes=N} chooses the size of the longest history. */
 final class TieredHistoryIT {
     private static final int GIGABYTES = Integer.getInteger("tiering.gigabytes", 10);
     private static final int RECORD_BYTES = 20_000;
@@ -49,7 +49,9 @@ final class TieredHistoryIT {
 
     private final AtomicInteger acknowledged = new AtomicInteger();
 
+    /** Three brokers take ten times the size of their disks into SeaweedFS. */
     @Test
+    @Tag("long")
     void bothClientsReadEveryRecordOnceAndInOrder() throws Exception {
         SmallDisk.assumePossible();
         Tools.require("kcat", "-V");
@@ -70,8 +72,8 @@ final class TieredHistoryIT {
             String topic = kafka.topic(
                     PARTITIONS,
                     Map.of("remote.storage.enable", "true", "local.retention.bytes", "16000000", "retention.ms", "-1"));
-            CompletableFuture<Void> writing =
-                    CompletableFuture.runAsync(() -> write(kafka, topic, RECORDS), Thread::startVirtualThread);
+            CompletableFuture<Void> writing = CompletableFuture.runAsync(
+                    () -> write(kafka, topic, 0, RECORDS, "all"), Thread::startVirtualThread);
 
             awaitPart(2, writing);
             replace(cluster, cluster.leader(topic, 0));
@@ -91,6 +93,7 @@ final class TieredHistoryIT {
     }
 
     @Test
+    @Tag("long")
     void aFollowerWithAFullDiskReturnsWhenTheRecordsAreTiered() throws Exception {
         SmallDisk.assumePossible();
         String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
@@ -103,11 +106,52 @@ final class TieredHistoryIT {
             Kafka kafka = Kafka.of(cluster);
             String topic = kafka.topic(PARTITIONS, Map.of("retention.ms", "-1"));
             int records = 400_000_000 / RECORD_BYTES;
-            write(kafka, topic, records);
+            write(kafka, topic, 0, records, "all");
 
             cluster.run("topics", "alter", topic, "--config", "remote.storage.enable=true");
             cluster.awaitInSync(small);
             readWithJava(kafka, topic, records);
+        }
+    }
+
+    /** The uncommitted records of all partitions together are more than the followers' reserves hold. */
+    @Test
+    @Tag("ci")
+    void fullFollowersTakeTheUncommittedRecordsThatStandBeforeTheUploads() throws Exception {
+        SmallDisk.assumePossible();
+        String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
+        try (TestCluster cluster =
+                new TestCluster(folder, "object-store=" + store, "segment-bytes=2MiB", "disk-reserve=16MiB")) {
+            cluster.add();
+            List<SmallDisk> disks =
+                    List.of(cluster.add().onSmallDisk(330), cluster.add().onSmallDisk(330));
+            cluster.startAll();
+            String topic = "history";
+            List<String> create = new ArrayList<>(List.of("topics", "create", topic, "--config", "retention.ms=-1"));
+            IntStream.range(0, PARTITIONS).forEach(_ -> create.addAll(List.of("--replicas", "node1,node2,node3")));
+            cluster.run(create.toArray(String[]::new));
+            Kafka kafka = Kafka.of(cluster);
+            int committed = 40_000_000 / RECORD_BYTES;
+            write(kafka, topic, 0, committed, "all");
+            for (BrokerNode node : cluster.nodes()) {
+                cluster.awaitInSync(node);
+            }
+            Await.until("node1 leads all partitions", Kafka.PATIENCE, () -> {
+                var _ = cluster.attempt("topics", "elect-leaders", topic);
+                return IntStream.range(0, PARTITIONS)
+                        .allMatch(each -> cluster.leader(topic, each).equals(cluster.node(0)));
+            });
+            for (SmallDisk disk : disks) {
+                disk.fillUpTo(8 << 20);
+            }
+            int appended = committed + 10_000_000 / RECORD_BYTES;
+            write(kafka, topic, committed, appended, "1");
+
+            cluster.run("topics", "alter", topic, "--config", "remote.storage.enable=true");
+            int all = appended + 20_000_000 / RECORD_BYTES;
+            CompletableFuture.runAsync(() -> write(kafka, topic, appended, all, "all"), Thread::startVirtualThread)
+                    .get(3, TimeUnit.MINUTES);
+            readWithJava(kafka, topic, all);
         }
     }
 
@@ -126,14 +170,23 @@ final class TieredHistoryIT {
         cluster.awaitInSync(victim);
     }
 
-    private void write(Kafka kafka, String topic, int records) {
+    private void write(Kafka kafka, String topic, int from, int end, String acks) {
         byte[] value = new byte[RECORD_BYTES];
         new Random(1).nextBytes(value);
         List<Exception> failures = new CopyOnWriteArrayList<>();
         int patience = (int) TIMEOUT.toMillis();
         try (KafkaProducer<byte[], byte[]> producer = kafka.byteProducer(
-                "batch.size", 500_000, "linger.ms", 20, "delivery.timeout.ms", patience, "max.block.ms", patience)) {
-            for (int i = 0; i < records; i++) {
+                "acks",
+                acks,
+                "batch.size",
+                500_000,
+                "linger.ms",
+                20,
+                "delivery.timeout.ms",
+                patience,
+                "max.block.ms",
+                patience)) {
+            for (int i = from; i < end; i++) {
                 byte[] key = Integer.toString(i).getBytes(StandardCharsets.UTF_8);
                 var _ = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, key, value), (_, failure) -> {
                     Optional.ofNullable(failure).ifPresent(failures::add);

@@ -26,7 +26,7 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
         return new Destination.PartitionLeader(topic, partition);
     }
 
-    /** Which offset. */
+    /** Which offset. Later versions may add queries, so a switch over the queries needs a default. */
     public sealed interface Query {
         /** The first that there is. */
         record Earliest() implements Query {}

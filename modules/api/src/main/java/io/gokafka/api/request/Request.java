@@ -1,7 +1,7 @@
 package io.gokafka.api.request;
 
 /**
- * Something that is asked of a broker. Each kind of request is a record.
+ * Something that is asked of a broker. Each kind of request is a record. Later versions add kinds, so a switch over the kinds needs a default.
  *
  * @param <R> the answer to the request
  */

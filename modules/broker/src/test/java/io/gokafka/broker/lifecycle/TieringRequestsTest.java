@@ -308,17 +308,21 @@ final class TieringRequestsTest {
     }
 
     @Test
-    void aMissingObjectIsUploadedAgainBeforeItsRecordsLeaveTheDisk() throws IOException {
+    void aMissingOrDamagedObjectIsUploadedAgainBeforeItsRecordsLeaveTheDisk() throws IOException {
         start("one");
         create(Map.of("remote.storage.enable", "true", "retention.ms", "-1", "segment.ms", "1"));
         var _ = write(10);
         Await.until("the records are uploaded", () -> offset(new Query.LatestTiered()) == 9);
-        Files.delete(objects().getFirst());
-
+        var _ = write(10);
+        Await.until("the next records are uploaded", () -> offset(new Query.LatestTiered()) == 19);
+        List<Path> objects = objects();
+        Files.delete(objects.get(0));
+        byte[] second = Files.readAllBytes(objects.get(1));
+        second[70] ^= 1;
+        Files.write(objects.get(1), second);
         cluster().ask(alter("local.retention.bytes=0"));
-
-        Await.until("the records have left the disk", () -> offset(new Query.EarliestLocal()) == 10);
-        assertReads(TOPIC, 0, 10);
+        Await.until("the records have left the disk", () -> offset(new Query.EarliestLocal()) == 20);
+        assertReads(TOPIC, 0, 20);
     }
 
     @Test

@@ -22,6 +22,9 @@ public final class DiskSpace implements FreeSpace {
     /** Of a small disk, no more than this part is reserved. */
     private static final int SMALLEST_PART = 20;
 
+    /** No record goes into this part of the reserve. */
+    private static final int LAST_PART = 8;
+
     /** This part of the reserve may be written between two looks. */
     private static final int UNSEEN_PART = 8;
 
@@ -126,7 +129,13 @@ public final class DiskSpace implements FreeSpace {
     @Override
     public boolean allowsFollowerAppend(int bytes) {
         count(bytes);
-        return !low || usable >= reserve / 2;
+        return !low || usable - unseen.get() >= reserve / 2;
+    }
+
+    @Override
+    public boolean allowsAppendToFreeSpace(int bytes) {
+        look();
+        return usable - bytes >= reserve / LAST_PART;
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.BrokerReport.DiskState;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.disk.DiskStates;
+import io.gokafka.broker.partition.FollowerSpace;
+import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.PartitionLeaders;
@@ -19,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Keeps leadership off full disks, and lets the followers on this broker's full disk free what their leaders delete.
+ * Keeps leadership off full disks, and lets the followers on this broker's full disk free what their leaders delete or upload.
  *
  * <p>Threading: one worker calls {@link #pass}.
  */
@@ -32,6 +34,7 @@ public final class FullDisks {
     private final Supplier<List<Replica>> replicas;
     private final HostedPartitions hosted;
     private final PartitionLeaders leaders;
+    private final ReserveTurns turns = new ReserveTurns();
     private Set<BrokerId> full = Set.of();
 
     /** @param replicas the replicas of the partitions and of the metadata */
@@ -56,12 +59,27 @@ public final class FullDisks {
         if (now.isEmpty() && full.isEmpty()) {
             return;
         }
+        if (!now.equals(full)) {
+            turns.reset();
+        }
         full = now;
         replicas.get().forEach(replica -> replica.avoidLeaders(now));
         if (now.contains(self)) {
             handOver();
+            turns.pass(this::blockedFollowers);
             freeDeleted();
         }
+    }
+
+    private List<FollowerSpace> blockedFollowers() {
+        return hosted.all().stream()
+                .filter(each -> each instanceof Partition partition
+                        && partition.config().tiering().uploads())
+                .sorted(Comparator.comparing(each -> each.name().toString()))
+                .map(HostedPartition::replica)
+                .filter(replica -> replica.lacksRoomToCommit(consensus::reachable))
+                .map(Replica::followerSpace)
+                .toList();
     }
 
     private void handOver() {

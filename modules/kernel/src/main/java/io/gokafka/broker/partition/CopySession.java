@@ -137,6 +137,11 @@ public final class CopySession implements AutoCloseable {
                     ErrorCode.DISK_FULL,
                     "the disk of the partition's leader is full; copying goes on when there is space");
         }
+        if (replica.lacksRoomToCommit(services.reachable())) {
+            throw end(
+                    ErrorCode.DISK_FULL,
+                    "the disks of the partition's followers are full; copying goes on when there is space");
+        }
         if (batch.isTransactional() && !batch.isControl() && !tracker.hasRoomFor(batch.producerId())) {
             throw end(
                     ErrorCode.OVERLOADED,

@@ -41,6 +41,11 @@ public interface FreeSpace {
      */
     boolean allowsFollowerAppend(int bytes);
 
+    /** Whether a follower may append this many bytes, when only their commit lets the disk be freed. Such bytes may use most of the reserve. */
+    default boolean allowsAppendToFreeSpace(int bytes) {
+        return allowsFollowerAppend(bytes);
+    }
+
     /** Whether the new replica of a move may append this many bytes. A move must leave space for the partitions that are here already. */
     default boolean allowsLearnerAppend(int bytes) {
         return allowsFollowerAppend(bytes);

@@ -116,7 +116,7 @@ public final class PartitionWriter {
                     ErrorCode.DISK_FULL,
                     "the disk of the partition's leader is full: nothing was written; try again when there is space");
         }
-        if (topic.tiering().isOn() && replica.lacksRoomToCommit()) {
+        if (topic.tiering().isOn() && replica.lacksRoomToCommit(services.reachable())) {
             // Uncommitted records would stand before the entries that let the replicas free their disks.
             throw new RequestException(
                     ErrorCode.DISK_FULL,

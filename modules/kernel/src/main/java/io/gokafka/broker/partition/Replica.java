@@ -27,6 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     private final LogId id;
     private final ReplicaStore store;
     private final FreeSpace freeSpace;
+    private final FollowerSpace followerSpace;
     private final List<ReplicaListener> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Role>> roleListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Throwable>> faultListeners = new CopyOnWriteArrayList<>();
@@ -60,6 +62,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         this.id = id;
         this.store = store;
         this.freeSpace = freeSpace;
+        this.followerSpace = new FollowerSpace(freeSpace);
     }
 
     /** Creates a replica on an open store. The replica joins its group in {@link #open}. */
@@ -308,10 +311,22 @@ public final class Replica implements ReplicaListener, AutoCloseable {
         return !unfitLeaders.isEmpty() && voters().stream().anyMatch(unfitLeaders::contains);
     }
 
-    /** Whether the voters with free disk space are no majority; cheap while no disk is full. */
-    boolean lacksRoomToCommit() {
-        List<BrokerId> voters = unfitLeaders.isEmpty() ? List.of() : voters();
-        return !voters.isEmpty() && voters.stream().filter(this::isFitToLead).count() <= voters.size() / 2;
+    /** Whether a voter's disk is full, and the reachable voters with free disk space are no majority; cheap while no disk is full. */
+    public boolean lacksRoomToCommit(Supplier<Set<BrokerId>> reachable) {
+        if (!hasFullVoter()) {
+            return false;
+        }
+        List<BrokerId> voters = voters();
+        return voters.stream()
+                        .filter(this::isFitToLead)
+                        .filter(reachable.get()::contains)
+                        .count()
+                <= voters.size() / 2;
+    }
+
+    /** The disk space of this replica as a follower. */
+    public FollowerSpace followerSpace() {
+        return followerSpace;
     }
 
     private List<BrokerId> voters() {
@@ -383,9 +398,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        return role instanceof Role.Learner
-                ? freeSpace.allowsLearnerAppend(bytes)
-                : freeSpace.allowsFollowerAppend(bytes);
+        return role instanceof Role.Learner ? freeSpace.allowsLearnerAppend(bytes) : followerSpace.allowsAppend(bytes);
     }
 
     @Override

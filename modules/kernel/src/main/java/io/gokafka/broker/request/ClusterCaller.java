@@ -131,6 +131,14 @@ public record ClusterCaller(KernelServices kernel) {
                 : kernel.peers().ask(broker, request, atMost);
     }
 
+    /** Asks a broker for long work. A frozen broker closes no connection, so the wait also ends when the broker cannot be reached. */
+    public <R extends Response> R askWhileReachable(BrokerId broker, Request<R> request, Duration atMost)
+            throws InterruptedException {
+        return broker.equals(kernel.self())
+                ? ask(broker, request, atMost)
+                : kernel.peers().askWhile(() -> kernel.directory().isReachable(broker), broker, request, atMost);
+    }
+
     /** Asks the coordinator of a group. The first such call creates the topic of the groups. */
     public <R extends Response> R askCoordinator(String group, Request<R> request) throws InterruptedException {
         return ask(coordinatorOf(group, COMMIT), request);

@@ -47,6 +47,11 @@ public record TierList(
         return objects.stream().mapToLong(TieredObject::bytes).sum();
     }
 
+    /** How many objects the list needs in the store, with those of its indexes. */
+    public long objectCount() {
+        return objects.stream().mapToLong(each -> 1 + each.objects()).sum();
+    }
+
     /** The object that has an offset, and the objects after that object. */
     public List<TieredObject> from(long offset) {
         return from(objects, offset);

@@ -56,6 +56,14 @@ final class DiskSpaceTest {
     }
 
     @Test
+    void recordsWhoseCommitFreesSpaceMayTakeAllButAnEighthOfTheReserve() {
+        DiskSpace space = space();
+        sees(space, disk, RESERVE / 8 + 10);
+        assertTrue(space.allowsAppendToFreeSpace(10));
+        assertFalse(space.allowsAppendToFreeSpace(11));
+    }
+
+    @Test
     void allGoOnOnceThereIsClearlyMoreThanTheReserve() {
         DiskSpace space = space();
         sees(space, disk, 0);

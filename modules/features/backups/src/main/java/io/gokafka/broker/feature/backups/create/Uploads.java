@@ -14,7 +14,6 @@ import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Parallel;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
-import io.gokafka.broker.request.KernelServices;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -165,17 +164,8 @@ final class Uploads {
         }
     }
 
-    /** A frozen broker closes no connection, so the wait ends when the broker cannot be reached. */
     private <R extends Response> R ask(BrokerId broker, Request<R> request) throws InterruptedException {
-        KernelServices kernel = parts.cluster().kernel();
-        return broker.equals(kernel.self())
-                ? parts.cluster().ask(broker, request, StoreChecks.STORE_TIMEOUT)
-                : kernel.peers()
-                        .askWhile(
-                                () -> kernel.directory().isReachable(broker),
-                                broker,
-                                request,
-                                StoreChecks.STORE_TIMEOUT);
+        return parts.cluster().askWhileReachable(broker, request, StoreChecks.STORE_TIMEOUT);
     }
 
     private void checkMayGoOn() {

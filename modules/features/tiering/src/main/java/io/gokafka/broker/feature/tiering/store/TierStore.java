@@ -110,6 +110,18 @@ public record TierStore(SharedStore shared, StoreMeter meter) {
         var _ = object.isIndex() ? listed(log, object) : footer(log, object);
     }
 
+    /** Fails unless the store has each byte of an object as it was uploaded. Holds the whole object in memory. */
+    public void verify(TierLog log, TieredObject object) throws InterruptedException {
+        var _ = read(
+                log,
+                object,
+                0,
+                object.size(),
+                bytes -> Optional.of(bytes)
+                        .filter(all ->
+                                all.remaining() == object.size() && ObjectFormat.checksum(all) == object.checksum()));
+    }
+
     private <T> T read(
             TierLog log, TieredObject object, long position, int size, Function<ByteBuffer, Optional<T>> parse)
             throws InterruptedException {

@@ -70,9 +70,4 @@ record Judge(TierList list, long logStart, long term, List<TierList.Term> terms,
         return object.term() > term
                 || terms.stream().anyMatch(later -> later.term() > object.term() && later.offset() < object.end());
     }
-
-    /** How many objects the list needs in the store. */
-    long listedObjects() {
-        return list.objects().stream().mapToLong(each -> 1 + each.objects()).sum();
-    }
 }

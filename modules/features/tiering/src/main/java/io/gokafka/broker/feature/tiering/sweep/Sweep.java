@@ -161,10 +161,7 @@ final class Sweep {
                                 ErrorCode.NO_LEADER,
                                 "a tiered partition has no leader; try again when 'gokafka status' shows none without a leader"));
         FindUnlistedObjects request = new FindUnlistedObjects(topic.id(), number, objects, agrees);
-        FindUnlistedObjects.Result found = leader.equals(kernel.self())
-                ? cluster.ask(leader, request, ANSWER_TIMEOUT)
-                : kernel.peers()
-                        .askWhile(() -> kernel.directory().isReachable(leader), leader, request, ANSWER_TIMEOUT);
+        FindUnlistedObjects.Result found = cluster.askWhileReachable(leader, request, ANSWER_TIMEOUT);
         lists += found.keys().isEmpty() ? 0 : 1 + stored.objects() / OBJECTS_IN_A_LIST;
         return found;
     }

@@ -59,8 +59,7 @@ public final class UnlistedSearch {
         TierList list = tier.list();
         long logStart = partition.reader().committedLogStart();
         List<TierList.Term> terms = tier.terms();
-        Judge judge = new Judge(list, logStart, term, terms, Agreement.NONE);
-        if (request.agrees() || request.storedObjects() != judge.listedObjects()) {
+        if (request.agrees() || request.storedObjects() != list.objectCount()) {
             compare(new Judge(list, logStart, term, terms, Agreement.read(store, log)));
         }
         if (request.agrees() && isRecovered) {

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.tiering.upload;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.CheckTieringOff;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -26,14 +27,17 @@ final class LeaderSteps {
     private static final System.Logger LOG = System.getLogger(LeaderSteps.class.getName());
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
+    /** The disks are freed in steps, so that a long history frees space before all of its objects are verified. */
+    private static final int VERIFIED_A_STEP = 16;
+
     private final UploadParts parts;
     private final Partition partition;
     private final PartitionTier tier;
     private final long term;
     private final UploadClock clock;
 
-    /** This leader has found the objects below this offset in the store. */
-    private long foundBelow;
+    /** This leader has verified the objects below this offset in the store. */
+    private long verifiedBelow;
 
     private boolean isTermChecked;
     private volatile long dueSince;
@@ -111,16 +115,26 @@ final class LeaderSteps {
             return;
         }
         TierChange.Append change;
-        try (var _ = parts.memory().reserveAnyway(ObjectBuilder.MAX_BYTES + 2L * tier.batchBytesAt(from))) {
-            ObjectBuilder builder = new ObjectBuilder();
-            PartitionTier.Cut cut = tier.read(from, Long.MAX_VALUE, ObjectBuilder.MAX_BYTES, builder::add);
-            Upload upload = builder.finish(tier.log(), from, cut, term, number);
+        try (var _ = reserveObject(from)) {
+            Built built = build(from, Long.MAX_VALUE, term, number);
             requireTerm(); // the object's name says that the leader of this term had these records
-            parts.store().put(upload);
-            change = new TierChange.Append(number, upload.object(), cut.terms());
+            parts.store().put(built.upload());
+            change = new TierChange.Append(number, built.upload().object(), built.terms());
         }
         commit(change);
         clock.uploaded(change.object().bytes());
+    }
+
+    private record Built(Upload upload, List<TierList.Term> terms) {}
+
+    private Reservation reserveObject(long from) {
+        return parts.memory().reserveAnyway(ObjectBuilder.MAX_BYTES + 2L * tier.batchBytesAt(from));
+    }
+
+    private Built build(long from, long limit, long objectTerm, long number) {
+        ObjectBuilder builder = new ObjectBuilder();
+        PartitionTier.Cut cut = tier.read(from, limit, ObjectBuilder.MAX_BYTES, builder::add);
+        return new Built(builder.finish(tier.log(), from, cut, objectTerm, number), cut.terms());
     }
 
     private void requireTerm() {
@@ -129,7 +143,7 @@ final class LeaderSteps {
         }
     }
 
-    /** The disks may have the only good copy of an object, so each object is looked for before its records leave the disks. */
+    /** The disks may have the only good copy of an object, so each object is verified before its records leave the disks. */
     private void moveLocalStart() throws InterruptedException {
         TierList list = tier.list();
         long start = Math.max(list.localStart(), list.start());
@@ -137,39 +151,52 @@ final class LeaderSteps {
         if (wanted <= start) {
             return;
         }
-        // The last object is looked for again, because the store may be down now.
-        long from = Math.clamp(foundBelow, start, wanted - 1);
-        for (TieredObject listed :
-                list.from(from).stream().takeWhile(each -> each.from() < wanted).toList()) {
-            for (TieredObject object : listed.isIndex() ? parts.store().listed(tier.log(), listed) : List.of(listed)) {
-                if (object.end() > from && object.from() < wanted) {
-                    requireOrUpload(object);
-                    foundBelow = object.end();
-                }
-            }
+        // The last object is verified again, because the store may be down now.
+        List<TieredObject> objects = nextObjects(list, Math.clamp(verifiedBelow, start, wanted - 1), wanted);
+        for (TieredObject object : objects) {
+            UploadParts.withPermit(parts.uploads(), () -> verifyOrUpload(object));
+            verifiedBelow = object.end();
         }
-        commit(new TierChange.MoveLocalStart(list.changes(), wanted, tier.recoveriesUpTo(wanted)));
+        long next = Math.min(wanted, verifiedBelow);
+        commit(new TierChange.MoveLocalStart(list.changes(), next, tier.recoveriesUpTo(next)));
     }
 
-    private void requireOrUpload(TieredObject object) throws InterruptedException {
+    /** The first objects with batches between two offsets; at least one object. */
+    private List<TieredObject> nextObjects(TierList list, long from, long end) throws InterruptedException {
+        List<TieredObject> listed = list.from(from);
+        List<TieredObject> objects = listed.getFirst().isIndex()
+                ? TierList.from(parts.store().listed(tier.log(), listed.getFirst()), from)
+                : listed;
+        return objects.stream()
+                .takeWhile(each -> !each.isIndex() && each.from() < end)
+                .limit(VERIFIED_A_STEP)
+                .toList();
+    }
+
+    private void verifyOrUpload(TieredObject object) throws InterruptedException {
         try {
-            parts.store().require(tier.log(), object);
+            verify(object);
         } catch (BadObjectException lost) {
             if (object.from() < partition.replica().log().bounds().startOffset()) {
                 throw lost;
             }
-            UploadParts.withPermit(parts.uploads(), () -> uploadAgain(object, lost));
-            parts.store().require(tier.log(), object);
+            uploadAgain(object, lost);
+            verify(object);
+        }
+    }
+
+    private void verify(TieredObject object) throws InterruptedException {
+        try (var _ = parts.memory().reserveAnyway(object.size())) {
+            parts.store().verify(tier.log(), object);
         }
     }
 
     /** The same batches give the same bytes, and so the listed key. */
     private void uploadAgain(TieredObject object, BadObjectException lost) throws InterruptedException {
         parts.gate().pass();
-        try (var _ = parts.memory().reserveAnyway(ObjectBuilder.MAX_BYTES + 2L * tier.batchBytesAt(object.from()))) {
-            ObjectBuilder builder = new ObjectBuilder();
-            PartitionTier.Cut cut = tier.read(object.from(), object.end(), ObjectBuilder.MAX_BYTES, builder::add);
-            Upload upload = builder.finish(tier.log(), object.from(), cut, object.term(), object.number());
+        try (var _ = reserveObject(object.from())) {
+            Upload upload = build(object.from(), object.end(), object.term(), object.number())
+                    .upload();
             if (!upload.object().equals(object)) {
                 throw lost;
             }
@@ -215,6 +242,7 @@ final class LeaderSteps {
         if (!cluster.ask(leader, question).isOff()) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "this broker is behind in the metadata");
         }
+        verifiedBelow = 0;
         commit(new TierChange.Clear(number));
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 /**
  * What the uploads of one broker share. Safe for use by several threads.
  *
- * @param uploads one permit for each running upload, which bounds the memory
+ * @param uploads one permit for each running upload or verification, which bounds the memory
  * @param smallCalls one permit for each other running call of the store
  */
 record UploadParts(
