@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -73,7 +74,7 @@ final class TieredHistoryIT {
                     PARTITIONS,
                     Map.of("remote.storage.enable", "true", "local.retention.bytes", "16000000", "retention.ms", "-1"));
             CompletableFuture<Void> writing = CompletableFuture.runAsync(
-                    () -> write(kafka, topic, 0, RECORDS, "all"), Thread::startVirtualThread);
+                    () -> write(kafka, topic, IntStream.range(0, RECORDS), "all"), Thread::startVirtualThread);
 
             awaitPart(2, writing);
             replace(cluster, cluster.leader(topic, 0));
@@ -106,7 +107,7 @@ final class TieredHistoryIT {
             Kafka kafka = Kafka.of(cluster);
             String topic = kafka.topic(PARTITIONS, Map.of("retention.ms", "-1"));
             int records = 400_000_000 / RECORD_BYTES;
-            write(kafka, topic, 0, records, "all");
+            write(kafka, topic, IntStream.range(0, records), "all");
 
             cluster.run("topics", "alter", topic, "--config", "remote.storage.enable=true");
             cluster.awaitInSync(small);
@@ -114,7 +115,7 @@ final class TieredHistoryIT {
         }
     }
 
-    /** The uncommitted records of all partitions together are more than the followers' reserves hold. */
+    /** The uncommitted records of the first partition are more than the followers' reserves hold, until other partitions have freed space. */
     @Test
     @Tag("ci")
     void fullFollowersTakeTheUncommittedRecordsThatStandBeforeTheUploads() throws Exception {
@@ -132,7 +133,7 @@ final class TieredHistoryIT {
             cluster.run(create.toArray(String[]::new));
             Kafka kafka = Kafka.of(cluster);
             int committed = 40_000_000 / RECORD_BYTES;
-            write(kafka, topic, 0, committed, "all");
+            write(kafka, topic, IntStream.range(0, committed), "all");
             for (BrokerNode node : cluster.nodes()) {
                 cluster.awaitInSync(node);
             }
@@ -144,12 +145,17 @@ final class TieredHistoryIT {
             for (SmallDisk disk : disks) {
                 disk.fillUpTo(8 << 20);
             }
-            int appended = committed + 10_000_000 / RECORD_BYTES;
-            write(kafka, topic, committed, appended, "1");
+            int few = committed + 10 * PARTITIONS;
+            int many = few + 40_000_000 / RECORD_BYTES;
+            IntPredicate ofFirst = number -> number % PARTITIONS == 0;
+            write(kafka, topic, IntStream.range(committed, few), "1");
+            write(kafka, topic, IntStream.range(few, many).filter(ofFirst), "1");
 
             cluster.run("topics", "alter", topic, "--config", "remote.storage.enable=true");
-            int all = appended + 20_000_000 / RECORD_BYTES;
-            CompletableFuture.runAsync(() -> write(kafka, topic, appended, all, "all"), Thread::startVirtualThread)
+            int all = many + PARTITIONS;
+            IntStream rest =
+                    IntStream.concat(IntStream.range(few, many).filter(ofFirst.negate()), IntStream.range(many, all));
+            CompletableFuture.runAsync(() -> write(kafka, topic, rest, "all"), Thread::startVirtualThread)
                     .get(3, TimeUnit.MINUTES);
             readWithJava(kafka, topic, all);
         }
@@ -170,7 +176,7 @@ final class TieredHistoryIT {
         cluster.awaitInSync(victim);
     }
 
-    private void write(Kafka kafka, String topic, int from, int end, String acks) {
+    private void write(Kafka kafka, String topic, IntStream numbers, String acks) {
         byte[] value = new byte[RECORD_BYTES];
         new Random(1).nextBytes(value);
         List<Exception> failures = new CopyOnWriteArrayList<>();
@@ -186,7 +192,7 @@ final class TieredHistoryIT {
                 patience,
                 "max.block.ms",
                 patience)) {
-            for (int i = from; i < end; i++) {
+            for (int i : numbers.toArray()) {
                 byte[] key = Integer.toString(i).getBytes(StandardCharsets.UTF_8);
                 var _ = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, key, value), (_, failure) -> {
                     Optional.ofNullable(failure).ifPresent(failures::add);

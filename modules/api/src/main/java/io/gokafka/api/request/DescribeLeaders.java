@@ -7,7 +7,7 @@ import java.util.UUID;
 /**
  * Asks a broker for what only the leader of a partition knows. For brokers among themselves.
  *
- * @param replica the broker that {@link Leader#needsReplica} speaks of
+ * @param replica the broker that {@link Leader#needsReplica} and {@link Leader#blockingBytes} speak of
  * @param confirmed whether a majority of each partition's replicas must confirm the leader after this request has arrived. A replica that is
  *     being filled confirms nothing
  */
@@ -38,8 +38,15 @@ public record DescribeLeaders(List<Partition> partitions, BrokerId replica, bool
      * @param needsReplica whether the replica of the request votes, or is about to vote
      * @param deletableBelow retention or a client has asked to delete the records below this offset. The deletion may not be committed yet
      * @param recoveries the unclean elections that the log still shows, oldest first
+     * @param blockingBytes the size of the entries that the replica of the request lacks, while full disks block the commits of a tiered
+     *     partition. The leader takes no more records then. Otherwise 0
      */
-    public record Leader(Partition partition, boolean needsReplica, long deletableBelow, List<Recovery> recoveries) {
+    public record Leader(
+            Partition partition,
+            boolean needsReplica,
+            long deletableBelow,
+            List<Recovery> recoveries,
+            long blockingBytes) {
         public Leader {
             recoveries = List.copyOf(recoveries);
         }

@@ -315,7 +315,7 @@ final class BrokerCore implements AutoCloseable {
         Duration timeout = plugins.settings().get(IntegrityKeys.DISK_STALL_TIMEOUT);
         parts.add("disk probe", new DiskProbe(own.progress()::advance, timeout, writes, stalled::onState));
         FullDisks full =
-                new FullDisks(config.id(), disks, consensus, this::replicas, hosted, kernel.partitionLeaders());
+                new FullDisks(config.id(), disks, consensus, this::replicas, hosted, kernel.partitionLeaders(), space);
         parts.add("full disks", Worker.start("full-disks", DISK_LOOK, full::pass));
         SetAsideUpkeep upkeep = new SetAsideUpkeep(
                 setAside,

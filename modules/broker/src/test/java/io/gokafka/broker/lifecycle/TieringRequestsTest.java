@@ -326,6 +326,38 @@ final class TieringRequestsTest {
     }
 
     @Test
+    void oneFetchReadsAtMostSixteenTieredPartitions() throws IOException {
+        start("one");
+        create(TIERED);
+        cluster().retry(new CreateTopic("wide", 20, 0, TIERED, false));
+        List<Fetch.Partition> all = IntStream.range(0, 20)
+                .mapToObj(each -> new Fetch.Partition("wide", each, 0, 1 << 20))
+                .toList();
+        for (Fetch.Partition each : all) {
+            RecordBatch batch = RecordBatchBuilder.single(0, null, new byte[1], List.of());
+            cluster().retry(new Produce("wide", each.partition(), Acks.ALL, batch, TIMEOUT));
+        }
+        Await.until(
+                "the records have left the disk",
+                () -> cluster().retry(new DescribeTiering("wide", true)).partitions().stream()
+                                .filter(each -> each.localStartOffset() == 1)
+                                .count()
+                        == all.size());
+        Await.until("sixteen partitions are read", () -> partitionsRead(all) == 16);
+        Await.until("the other partitions are read", () -> partitionsRead(all.subList(16, 20)) == 4);
+        assertEquals(16, partitionsRead(all));
+    }
+
+    private long partitionsRead(List<Fetch.Partition> partitions) {
+        try (Fetch.Result answer = cluster().retry(new Fetch(partitions, 0, 1 << 20, Duration.ZERO, false))) {
+            answer.partitions().forEach(each -> assertEquals(Optional.empty(), each.failure()));
+            return answer.partitions().stream()
+                    .filter(each -> each.records().size() > 0)
+                    .count();
+        }
+    }
+
+    @Test
     void brokersThatDoNotShareTheFolderUploadNothing() throws IOException {
         Files.createDirectories(folder.resolve("store/node0"));
         Files.createDirectories(folder.resolve("store/node1"));

@@ -133,9 +133,9 @@ public final class DiskSpace implements FreeSpace {
     }
 
     @Override
-    public boolean allowsAppendToFreeSpace(int bytes) {
+    public long restOfReserve() {
         look();
-        return usable - bytes >= reserve / LAST_PART;
+        return Math.max(0, usable - reserve / LAST_PART);
     }
 
     @Override

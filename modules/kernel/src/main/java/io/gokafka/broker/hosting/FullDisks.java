@@ -5,17 +5,20 @@ import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.BrokerReport.DiskState;
+import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.disk.DiskStates;
-import io.gokafka.broker.partition.FollowerSpace;
-import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.PartitionLeaders;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,7 +37,7 @@ public final class FullDisks {
     private final Supplier<List<Replica>> replicas;
     private final HostedPartitions hosted;
     private final PartitionLeaders leaders;
-    private final ReserveTurns turns = new ReserveTurns();
+    private final FreeSpace space;
     private Set<BrokerId> full = Set.of();
 
     /** @param replicas the replicas of the partitions and of the metadata */
@@ -44,13 +47,15 @@ public final class FullDisks {
             Consensus consensus,
             Supplier<List<Replica>> replicas,
             HostedPartitions hosted,
-            PartitionLeaders leaders) {
+            PartitionLeaders leaders,
+            FreeSpace space) {
         this.self = self;
         this.disks = disks;
         this.consensus = consensus;
         this.replicas = replicas;
         this.hosted = hosted;
         this.leaders = leaders;
+        this.space = space;
     }
 
     /** Looks at no replica while no disk is full. What fails is tried again in the next pass. */
@@ -59,27 +64,25 @@ public final class FullDisks {
         if (now.isEmpty() && full.isEmpty()) {
             return;
         }
-        if (!now.equals(full)) {
-            turns.reset();
-        }
         full = now;
         replicas.get().forEach(replica -> replica.avoidLeaders(now));
         if (now.contains(self)) {
             handOver();
-            turns.pass(this::blockedFollowers);
-            freeDeleted();
+            Map<PartitionKey, DescribeLeaders.Leader> answers =
+                    leaders.ask(hosted.keys(), self, false).leaders();
+            freeDeleted(answers);
+            divideReserve(answers);
         }
     }
 
-    private List<FollowerSpace> blockedFollowers() {
-        return hosted.all().stream()
-                .filter(each -> each instanceof Partition partition
-                        && partition.config().tiering().uploads())
-                .sorted(Comparator.comparing(each -> each.name().toString()))
-                .map(HostedPartition::replica)
-                .filter(replica -> replica.lacksRoomToCommit(consensus::reachable))
-                .map(Replica::followerSpace)
-                .toList();
+    private void divideReserve(Map<PartitionKey, DescribeLeaders.Leader> answers) {
+        Map<PartitionKey, Long> missing = new HashMap<>();
+        answers.forEach((key, leader) -> missing.put(key, leader.blockingBytes()));
+        Map<PartitionKey, Long> allowed = ReservePlan.of(missing, space.restOfReserve());
+        for (PartitionKey key : hosted.keys()) {
+            hosted.find(key)
+                    .ifPresent(each -> each.replica().followerSpace().allowInReserve(allowed.getOrDefault(key, 0L)));
+        }
     }
 
     private void handOver() {
@@ -106,8 +109,8 @@ public final class FullDisks {
                 : Optional.empty();
     }
 
-    private void freeDeleted() throws InterruptedException {
-        leaders.ask(hosted.keys(), self, false).leaders().forEach((key, leader) -> {
+    private void freeDeleted(Map<PartitionKey, DescribeLeaders.Leader> answers) {
+        answers.forEach((key, leader) -> {
             try {
                 if (hosted.find(key).orElse(null) instanceof Partition partition
                         && !partition.replica().isLeader()) {

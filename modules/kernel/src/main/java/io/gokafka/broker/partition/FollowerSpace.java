@@ -1,6 +1,6 @@
 package io.gokafka.broker.partition;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Decides whether one follower has disk space for records.
@@ -12,28 +12,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class FollowerSpace {
     private final FreeSpace disk;
-    private final AtomicBoolean hasRefused = new AtomicBoolean();
-    private volatile boolean usesRestOfReserve;
+    private final AtomicLong allowedInReserve = new AtomicLong();
 
     FollowerSpace(FreeSpace disk) {
         this.disk = disk;
     }
 
     boolean allowsAppend(int bytes) {
-        if (disk.allowsFollowerAppend(bytes) || (usesRestOfReserve && disk.allowsAppendToFreeSpace(bytes))) {
+        if (disk.allowsFollowerAppend(bytes)) {
             return true;
         }
-        hasRefused.set(true);
-        return false;
+        if (allowedInReserve.get() <= 0 || bytes > disk.restOfReserve()) {
+            return false;
+        }
+        allowedInReserve.addAndGet(-bytes);
+        return true;
     }
 
-    /** Whether the follower has refused records since the last call. */
-    public boolean takeRefusal() {
-        return hasRefused.getAndSet(false);
-    }
-
-    /** Allows or forbids appends into the rest of the reserve. */
-    public void useRestOfReserve(boolean isAllowed) {
-        usesRestOfReserve = isAllowed;
+    /** Lets about this many bytes go into the rest of the reserve, instead of the bytes that were allowed before. */
+    public void allowInReserve(long bytes) {
+        allowedInReserve.set(bytes);
     }
 }

@@ -41,9 +41,9 @@ public interface FreeSpace {
      */
     boolean allowsFollowerAppend(int bytes);
 
-    /** Whether a follower may append this many bytes, when only their commit lets the disk be freed. Such bytes may use most of the reserve. */
-    default boolean allowsAppendToFreeSpace(int bytes) {
-        return allowsFollowerAppend(bytes);
+    /** How many bytes are free for records whose commit lets the disk be freed. Such records may use most of the reserve. Queries the disk. */
+    default long restOfReserve() {
+        return 0;
     }
 
     /** Whether the new replica of a move may append this many bytes. A move must leave space for the partitions that are here already. */

@@ -1,5 +1,6 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.TransactionMarker;
@@ -241,6 +242,23 @@ public final class Partition implements HostedPartition {
     public void freeBelow(long offset) {
         trim.allow(offset);
         trim.run();
+    }
+
+    /** Whether the partition is tiered, and full disks keep a majority from appending. Nothing is uploaded or freed while records wait for a commit. */
+    public boolean isBlockedByFullDisks() {
+        return config.tiering().isOn() && replica.lacksRoomToCommit(services.reachable());
+    }
+
+    /** On a leader that {@linkplain #isBlockedByFullDisks is blocked}: the size of the entries that a voter lacks. Otherwise 0. May block. */
+    public long blockingBytes(BrokerId voter) {
+        if (!isBlockedByFullDisks()) {
+            return 0;
+        }
+        return replica.status()
+                .filter(status -> status.voters().contains(voter))
+                .map(status -> status.matchIndex().get(voter))
+                .map(index -> LogSuffix.bytesAfter(replica.log(), index))
+                .orElse(0L);
     }
 
     /** The offset up to which records are committed, and are not held back by the topic's delay. */

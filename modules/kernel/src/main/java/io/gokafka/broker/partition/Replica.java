@@ -312,7 +312,7 @@ public final class Replica implements ReplicaListener, AutoCloseable {
     }
 
     /** Whether a voter's disk is full, and the reachable voters with free disk space are no majority; cheap while no disk is full. */
-    public boolean lacksRoomToCommit(Supplier<Set<BrokerId>> reachable) {
+    boolean lacksRoomToCommit(Supplier<Set<BrokerId>> reachable) {
         if (!hasFullVoter()) {
             return false;
         }

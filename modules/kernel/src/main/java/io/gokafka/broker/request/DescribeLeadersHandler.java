@@ -3,6 +3,7 @@ package io.gokafka.broker.request;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -46,7 +47,11 @@ record DescribeLeadersHandler(ClusterMetadata metadata, HostedPartitions hosted)
             try {
                 question.confirmation.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
                 describe(question, request.replica()).ifPresent(leaders::add);
-            } catch (ExecutionException | TimeoutException | StorageException | IllegalStateException e) {
+            } catch (ExecutionException
+                    | TimeoutException
+                    | StorageException
+                    | OffsetOutOfRangeException
+                    | IllegalStateException e) {
                 LOG.log(Level.DEBUG, "{0} is not led here: {1}", question.partition.name(), e.toString());
             }
         }
@@ -75,11 +80,13 @@ record DescribeLeadersHandler(ClusterMetadata metadata, HostedPartitions hosted)
     private static Optional<DescribeLeaders.Leader> describe(Question question, BrokerId asked) {
         Replica replica = question.partition.replica();
         long deletable = question.partition instanceof Partition ordinary ? ordinary.deletableBelow() : 0;
+        long blocking = question.partition instanceof Partition ordinary ? ordinary.blockingBytes(asked) : 0;
         return Optional.of(new DescribeLeaders.Leader(
                         question.name,
                         question.wasWanted || replica.mayVote(asked),
                         deletable,
-                        Recoveries.of(question.partition)))
+                        Recoveries.of(question.partition),
+                        blocking))
                 .filter(_ -> replica.isLeader());
     }
 }

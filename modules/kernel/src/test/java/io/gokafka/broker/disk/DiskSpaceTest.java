@@ -59,8 +59,9 @@ final class DiskSpaceTest {
     void recordsWhoseCommitFreesSpaceMayTakeAllButAnEighthOfTheReserve() {
         DiskSpace space = space();
         sees(space, disk, RESERVE / 8 + 10);
-        assertTrue(space.allowsAppendToFreeSpace(10));
-        assertFalse(space.allowsAppendToFreeSpace(11));
+        assertEquals(10, space.restOfReserve());
+        sees(space, disk, 0);
+        assertEquals(0, space.restOfReserve());
     }
 
     @Test

@@ -133,7 +133,8 @@ final class PartitionHostTest extends HostFixture {
                                         new DescribeLeaders.Partition(key.topic(), key.partition()),
                                         needsReplica,
                                         0,
-                                        List.of()))),
+                                        List.of(),
+                                        0))),
                 Set.of());
     }
 

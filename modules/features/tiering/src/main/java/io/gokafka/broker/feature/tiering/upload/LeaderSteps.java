@@ -36,9 +36,6 @@ final class LeaderSteps {
     private final long term;
     private final UploadClock clock;
 
-    /** This leader has verified the objects below this offset in the store. */
-    private long verifiedBelow;
-
     private boolean isTermChecked;
     private volatile long dueSince;
     private volatile boolean isUploadDue;
@@ -151,13 +148,11 @@ final class LeaderSteps {
         if (wanted <= start) {
             return;
         }
-        // The last object is verified again, because the store may be down now.
-        List<TieredObject> objects = nextObjects(list, Math.clamp(verifiedBelow, start, wanted - 1), wanted);
-        for (TieredObject object : objects) {
+        long next = start;
+        for (TieredObject object : nextObjects(list, start, wanted)) {
             UploadParts.withPermit(parts.uploads(), () -> verifyOrUpload(object));
-            verifiedBelow = object.end();
+            next = Math.min(wanted, object.end());
         }
-        long next = Math.min(wanted, verifiedBelow);
         commit(new TierChange.MoveLocalStart(list.changes(), next, tier.recoveriesUpTo(next)));
     }
 
@@ -242,7 +237,6 @@ final class LeaderSteps {
         if (!cluster.ask(leader, question).isOff()) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "this broker is behind in the metadata");
         }
-        verifiedBelow = 0;
         commit(new TierChange.Clear(number));
     }
 

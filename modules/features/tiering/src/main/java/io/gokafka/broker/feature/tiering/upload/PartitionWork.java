@@ -136,13 +136,21 @@ final class PartitionWork {
             step.run();
             return true;
         } catch (ObjectStoreException | BadObjectException e) {
-            hasProblem = true;
-            parts.problems().failed(Problems.Work.UPLOAD, partition.tier().log(), "", String.valueOf(e.getMessage()));
+            failed(String.valueOf(e.getMessage()));
         } catch (CorruptLogException damage) {
             partition.replica().fail(damage);
         } catch (RequestException | ConsensusException | StorageException | IllegalStateException e) {
             LOG.log(Level.DEBUG, "tiering of {0} waits: {1}", partition.name(), e.getMessage());
+            if (partition.isBlockedByFullDisks()) {
+                failed(
+                        "the followers' disks have no room for the records that must be committed before the uploads: add disk space");
+            }
         }
         return false;
+    }
+
+    private void failed(String why) {
+        hasProblem = true;
+        parts.problems().failed(Problems.Work.UPLOAD, partition.tier().log(), "", why);
     }
 }

@@ -1,0 +1,50 @@
+package io.gokafka.broker.feature.backups.restore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gokafka.api.request.TieredObject;
+import io.gokafka.broker.feature.backups.store.LogObject;
+import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+final class RestorePlanTest {
+    private static final int OBJECT_BYTES = 8_000_000;
+    private static final long SEGMENT_BYTES = 2_000_000;
+    private static final long NOW = 10_000;
+
+    /** Ten tiered objects, one from each of the last ten seconds. */
+    private static long diskBytes(Map<String, String> local) {
+        PartitionKey partition = new PartitionKey(new UUID(1, 2), 0);
+        List<LogObject> objects = LongStream.range(0, 10)
+                .mapToObj(
+                        i -> new TieredObject(i, i + 1, 1, i, i, OBJECT_BYTES, 0, OBJECT_BYTES, 1000 * i, 1000 * i, 0))
+                .map(object -> LogObject.of(partition, object))
+                .toList();
+        Map<String, String> configs = new HashMap<>(local);
+        configs.putAll(Map.of("retention.ms", "-1", "segment.bytes", Long.toString(SEGMENT_BYTES)));
+        Point.Topic topic =
+                new Point.Topic("events", partition.topic(), 3, configs, List.of(new Point.Log(0, 10, objects)));
+        return RestorePlan.diskBytes(topic, configs, NOW);
+    }
+
+    @Test
+    void aTopicWhoseRecordsStayOnTheDisksNeedsRoomForAllRecords() {
+        assertEquals(10L * OBJECT_BYTES, diskBytes(Map.of("local.retention.bytes", "5")));
+        assertEquals(10L * OBJECT_BYTES, diskBytes(Map.of("remote.storage.enable", "true")));
+    }
+
+    @Test
+    void aTieredTopicNeedsRoomForItsLocalRetentionAndOneSegment() {
+        assertEquals(
+                5 + SEGMENT_BYTES, diskBytes(Map.of("remote.storage.enable", "true", "local.retention.bytes", "5")));
+        assertEquals(
+                2L * OBJECT_BYTES + SEGMENT_BYTES,
+                diskBytes(Map.of("remote.storage.enable", "true", "local.retention.ms", "2500")));
+    }
+}
