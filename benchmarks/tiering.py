@@ -112,18 +112,29 @@ def p99(producer, seconds):
     return 1000 * statistics.quantiles(latencies, n=100)[98]
 
 
+def p99_beside(producer, offsets):
+    readers = [subprocess.Popen([sys.executable, __file__, "slow_reader", str(each)]) for each in offsets]
+    p99(producer, 3)
+    beside = p99(producer, 10)
+    for each in readers:
+        each.kill()
+        each.wait()
+    return beside
+
+
 def steady():
+    """The readers of local records show what the readers' own processes cost."""
     producer = kafka.Producer({**BROKERS, "linger.ms": 0, "socket.nagle.disable": True})
+    consumer = reader_at(0)
+    end = consumer.get_watermark_offsets(kafka.TopicPartition("events", 0))[1]
+    consumer.close()
     p99(producer, 10)
-    for _ in range(3):
+    for _ in range(5):
         alone = p99(producer, 10)
-        readers = [subprocess.Popen([sys.executable, __file__, "slow_reader", str(8_000 * each)]) for each in range(READERS)]
-        p99(producer, 3)
-        beside = p99(producer, 10)
-        for each in readers:
-            each.kill()
-            each.wait()
-        print(f"p99 of a steady producer: {alone:.1f} ms alone, {beside:.1f} ms beside the readers; ratio {beside / alone:.2f}")
+        local = p99_beside(producer, [end - 5_000] * READERS)
+        tiered = p99_beside(producer, [8_000 * each for each in range(READERS)])
+        print(f"p99 of a steady producer: {alone:.1f} ms alone, {local:.1f} ms beside readers of local records,",
+              f"{tiered:.1f} ms beside readers of old records; ratio {tiered / alone:.2f}")
 
 
 if __name__ == "__main__":
