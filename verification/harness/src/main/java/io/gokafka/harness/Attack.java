@@ -195,7 +195,10 @@ final class Attack {
             Optional<StoreFaults> storeFaults = store.map(folder ->
                     new StoreFaults(folder, seed, what -> history.add(new Event.Fault(history.now(), "faults", what))));
             try {
-                driver.run(evidence.schedule(), options.duration.toMillis(), aftermath::healed);
+                driver.run(evidence.schedule(), options.duration.toMillis(), () -> {
+                    storeFaults.ifPresent(StoreFaults::close);
+                    aftermath.healed();
+                });
             } finally {
                 storeFaults.ifPresent(StoreFaults::close);
             }
