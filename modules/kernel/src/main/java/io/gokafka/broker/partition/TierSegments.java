@@ -5,13 +5,16 @@ import io.gokafka.broker.tier.TierList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A tiered partition as one row of segments, in which each byte counts once. Pure. */
+/** A tiered partition as one row of segments, in which no byte counts twice. Pure. */
 final class TierSegments {
     private static final long NO_INDEX = -1;
 
     private TierSegments() {}
 
-    /** A segment for each listed object, and then the stored segments beyond the objects. */
+    /**
+     * A segment for each listed object, and then the stored segments beyond the objects. The segment in which the objects end counts no bytes.
+     * That segment's size may include uploaded records, and retention must not delete by a size that is too large.
+     */
     static List<LogSegment> all(TierList tier, List<LogSegment> stored) {
         if (tier.isEmpty()) {
             return stored;
@@ -20,8 +23,19 @@ final class TierSegments {
                         tier.objects().stream()
                                 .map(each -> new LogSegment(
                                         NO_INDEX, each.from(), each.end(), each.bytes(), each.maxTimestamp(), false)),
-                        from(tier.end(), stored).stream())
+                        from(tier.end(), stored).stream()
+                                .map(each -> each.baseOffset() == tier.end() ? withoutBytes(each) : each))
                 .toList();
+    }
+
+    private static LogSegment withoutBytes(LogSegment segment) {
+        return new LogSegment(
+                segment.firstIndex(),
+                segment.baseOffset(),
+                segment.nextOffset(),
+                0,
+                segment.maxTimestamp(),
+                segment.active());
     }
 
     static boolean isObject(LogSegment segment) {
