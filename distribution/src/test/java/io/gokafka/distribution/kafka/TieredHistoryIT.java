@@ -119,10 +119,25 @@ final class TieredHistoryIT {
     @Test
     @Tag("ci")
     void fullFollowersTakeTheUncommittedRecordsThatStandBeforeTheUploads() throws Exception {
+        fillFollowers("jgroups", "file");
+    }
+
+    @Test
+    @Tag("long")
+    void fullFollowersDoTheSameWithTheOtherPlugins() throws Exception {
+        fillFollowers("jgroups-raft", "rocksdb");
+    }
+
+    private void fillFollowers(String consensus, String storage) throws Exception {
         SmallDisk.assumePossible();
         String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
-        try (TestCluster cluster =
-                new TestCluster(folder, "object-store=" + store, "segment-bytes=2MiB", "disk-reserve=16MiB")) {
+        try (TestCluster cluster = new TestCluster(
+                folder,
+                "object-store=" + store,
+                "consensus=" + consensus,
+                "storage=" + storage,
+                "segment-bytes=2MiB",
+                "disk-reserve=16MiB")) {
             cluster.add();
             List<SmallDisk> disks =
                     List.of(cluster.add().onSmallDisk(330), cluster.add().onSmallDisk(330));
