@@ -1,5 +1,6 @@
 package io.gokafka.objects.s3;
 
+import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,13 +22,16 @@ final class FaultyProxy implements AutoCloseable {
     enum Fault {
         NONE,
         STALL,
+        /** Sends {@link #WHOLE_ANSWER} without the last byte. */
         STALL_IN_ANSWER,
         LOSE_ANSWER,
         BUSY,
         FLIP_REQUEST,
-        IGNORE_RANGE
+        /** Answers {@code abc}, whatever range was asked for. The server is not asked. */
+        WHOLE_ANSWER
     }
 
+    private static final String ABC = "HTTP/1.1 200 OK\r\nContent-Length: 3\r\nConnection: close\r\n\r\nabc";
     private static final Pattern LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -87,11 +91,8 @@ final class FaultyProxy implements AutoCloseable {
             case NONE -> forward(head, body);
             case STALL -> new byte[0];
             case BUSY -> bytes("HTTP/1.1 503 Slow Down\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
-            case IGNORE_RANGE -> bytes("HTTP/1.1 200 OK\r\nContent-Length: 3\r\nConnection: close\r\n\r\nabc");
-            case STALL_IN_ANSWER -> {
-                byte[] whole = forward(head, body);
-                yield Arrays.copyOf(whole, whole.length - 1);
-            }
+            case WHOLE_ANSWER -> bytes(ABC);
+            case STALL_IN_ANSWER -> Arrays.copyOf(bytes(ABC), ABC.length() - 1);
             case LOSE_ANSWER -> Arrays.copyOf(forward(head, body), 0);
             case FLIP_REQUEST -> {
                 body[body.length / 2] ^= 1;
@@ -102,10 +103,12 @@ final class FaultyProxy implements AutoCloseable {
 
     private byte[] forward(String head, byte[] body) throws IOException {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
-            server.getOutputStream()
-                    .write(bytes(head.replaceAll("(?im)^(connection|expect): .*\r\n", "")
-                                    .stripTrailing() + "\r\nConnection: close\r\n\r\n"));
-            server.getOutputStream().write(body);
+            // One write: a server that refuses a request before the body has arrived resets the connection.
+            OutputStream out = new BufferedOutputStream(server.getOutputStream());
+            out.write(bytes(head.replaceAll("(?im)^(connection|expect): .*\r\n", "")
+                            .stripTrailing() + "\r\nConnection: close\r\n\r\n"));
+            out.write(body);
+            out.flush();
             return server.getInputStream().readAllBytes();
         }
     }

@@ -71,13 +71,17 @@ final class S3StoreTest extends ObjectStoreContract {
     }
 
     private static ObjectStore behind(FaultyProxy proxy) {
+        return behind(proxy, "20s");
+    }
+
+    private static ObjectStore behind(FaultyProxy proxy, String timeout) {
         return open(
                 "s3://" + SeaweedFs.BUCKET + "/" + UUID.randomUUID(),
                 Map.of(
                         S3Settings.ENDPOINT.name(),
                         "http://127.0.0.1:" + proxy.port(),
                         S3Settings.TIMEOUT.name(),
-                        "2s"));
+                        timeout));
     }
 
     private static String refusal(ObjectStore store) {
@@ -122,13 +126,26 @@ final class S3StoreTest extends ObjectStoreContract {
                 () -> open("s3://" + SeaweedFs.BUCKET, Map.of(S3Settings.CREDENTIALS_FILE.name(), "")));
     }
 
+    /** The proxy alone answers here, because the server may need longer than the short timeout. */
     @Test
-    void aStallALostAnswerAndABusyServerAreTriedAgain() throws Exception {
+    void aStallIsTriedAgain() throws Exception {
+        try (FaultyProxy proxy = newProxy();
+                ObjectStore store = behind(proxy, "2s")) {
+            proxy.next(Fault.STALL, Fault.WHOLE_ANSWER);
+            store.put("k", CONTENT);
+            proxy.next(Fault.STALL_IN_ANSWER, Fault.WHOLE_ANSWER);
+            assertEquals(Optional.of(StandardCharsets.UTF_8.encode("abc")), store.read("k", 0, 100));
+            assertTrue(proxy.hasMadeAllFaults());
+        }
+    }
+
+    @Test
+    void aLostAnswerAndABusyServerAreTriedAgain() throws Exception {
         try (FaultyProxy proxy = newProxy();
                 ObjectStore store = behind(proxy)) {
-            proxy.next(Fault.STALL, Fault.BUSY);
+            proxy.next(Fault.LOSE_ANSWER, Fault.BUSY);
             store.put("k", CONTENT);
-            proxy.next(Fault.STALL_IN_ANSWER, Fault.LOSE_ANSWER);
+            proxy.next(Fault.BUSY, Fault.LOSE_ANSWER);
             assertEquals(Optional.of(CONTENT), store.read("k", 0, 100));
 
             proxy.next(Fault.NONE, Fault.LOSE_ANSWER);
@@ -162,7 +179,7 @@ final class S3StoreTest extends ObjectStoreContract {
     void anAnswerThatIgnoresTheRangeIsRefused() throws Exception {
         try (FaultyProxy proxy = newProxy();
                 ObjectStore store = behind(proxy)) {
-            proxy.next(Fault.IGNORE_RANGE);
+            proxy.next(Fault.WHOLE_ANSWER);
             assertThrows(ObjectStoreException.class, () -> store.read("k", 1, 3));
         }
     }
