@@ -91,7 +91,7 @@ log=$root/target/break-rules.log
 # First without any patch: a test that is red anyway guards nothing. Maven builds, and its reports tell the class paths.
 modules=$(for p in "${patches[@]}"; do module_of "$p"; done | sort -u)
 tests=$(for p in "${patches[@]}"; do test_of "$p"; done | sort -u)
-rm -f {modules,verification}/*/target/surefire-reports/TEST-*.xml
+rm -f {modules,modules/features,modules/testing,verification}/*/target/surefire-reports/TEST-*.xml
 ./mvnw -B -T1 -q $network -Plong -pl "$(echo "$modules" | paste -sd, -)" -am test -Dmaven.test.failure.ignore=true \
     -Dtest="$(echo "$tests" | paste -sd, -)" -Dsurefire.failIfNoSpecifiedTests=false >>"$log" 2>&1
 
