@@ -291,10 +291,8 @@ final class TieringRequestsTest {
         IntStream.range(0, 3).forEach(_ -> tier(10));
         List<Path> objects = objects();
         byte[] first = Files.readAllBytes(objects.get(0));
-        byte[] second = Files.readAllBytes(objects.get(1));
         Files.delete(objects.get(0));
-        second[70] ^= 1;
-        Files.write(objects.get(1), second);
+        flipBit(objects.get(1), 70);
 
         Failure missing = failureAt(0).orElseThrow();
         assertEquals(ErrorCode.STORAGE_ERROR, missing.code());
@@ -317,12 +315,45 @@ final class TieringRequestsTest {
         Await.until("the next records are uploaded", () -> offset(new Query.LatestTiered()) == 19);
         List<Path> objects = objects();
         Files.delete(objects.get(0));
-        byte[] second = Files.readAllBytes(objects.get(1));
-        second[70] ^= 1;
-        Files.write(objects.get(1), second);
+        flipBit(objects.get(1), 70);
         cluster().ask(alter("local.retention.bytes=0"));
         Await.until("the records have left the disk", () -> offset(new Query.EarliestLocal()) == 20);
         assertReads(TOPIC, 0, 20);
+    }
+
+    @Test
+    void onlyDamageInItsLocalRecordsKeepsAPartlyFreedObjectOnTheDisk() throws IOException {
+        start("one");
+        create(Map.of("retention.ms", "-1", "segment.bytes", "1048576"));
+        for (int i = 0; i < 5; i++) { // a segment and a chunk for each batch
+            RecordBatch batch = RecordBatchBuilder.single(0, null, new byte[700_000], List.of());
+            cluster().retry(new Produce(TOPIC, 0, Acks.ALL, batch, TIMEOUT));
+        }
+        cluster().ask(alter("remote.storage.enable=true", "local.retention.bytes=1000000"));
+        Await.until(
+                "the first records have left the disk",
+                () -> cluster().retry(new DescribeTiering(TOPIC, true)).partitions().stream()
+                        .anyMatch(each -> each.localBytes() < 2_000_000));
+        long localStart = offset(new Query.EarliestLocal());
+        Path object = objects().getFirst();
+        int inLastBatch = 3_400_000;
+
+        flipBit(object, inLastBatch);
+        cluster().ask(alter("local.retention.bytes=0"));
+        Await.until("the object is named", () -> attention().contains(object.getFileName() + " is damaged"));
+        assertEquals(localStart, offset(new Query.EarliestLocal()));
+
+        flipBit(object, 70);
+        flipBit(object, inLastBatch);
+        Await.until("the other records have left the disk", () -> offset(new Query.EarliestLocal()) == 5);
+        assertEquals(Optional.empty(), failureAt(4));
+        assertEquals(Optional.of(ErrorCode.STORAGE_ERROR), failureAt(0).map(Failure::code));
+    }
+
+    private static void flipBit(Path object, int position) throws IOException {
+        byte[] bytes = Files.readAllBytes(object);
+        bytes[position] ^= 1;
+        Files.write(object, bytes);
     }
 
     @Test

@@ -76,12 +76,23 @@ public final class FullDisks {
     }
 
     private void divideReserve(Map<PartitionKey, DescribeLeaders.Leader> answers) {
-        Map<PartitionKey, Long> missing = new HashMap<>();
-        answers.forEach((key, leader) -> missing.put(key, leader.blockingBytes()));
-        Map<PartitionKey, Long> allowed = ReservePlan.of(missing, space.restOfReserve());
+        Map<PartitionKey, ReservePlan.Need> needs = new HashMap<>();
+        for (PartitionKey key : hosted.keys()) {
+            DescribeLeaders.Leader leader = answers.get(key);
+            needs.put(key, new ReservePlan.Need(leader == null ? 0 : leader.blockingBytes(), freeableBytes(key)));
+        }
+        Map<PartitionKey, Long> allowed = ReservePlan.of(needs, space.restOfReserve());
         for (PartitionKey key : hosted.keys()) {
             hosted.find(key)
                     .ifPresent(each -> each.replica().followerSpace().allowInReserve(allowed.getOrDefault(key, 0L)));
+        }
+    }
+
+    private long freeableBytes(PartitionKey key) {
+        try {
+            return hosted.find(key).orElse(null) instanceof Partition partition ? partition.freeableBytes() : 0;
+        } catch (StorageException | IllegalStateException _) {
+            return 0; // the log is closed or has failed, which its replica reports
         }
     }
 

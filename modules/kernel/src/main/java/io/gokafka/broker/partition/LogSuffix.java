@@ -1,29 +1,50 @@
 package io.gokafka.broker.partition;
 
-import io.gokafka.api.storage.LogSegment;
-import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.EntryRun;
+import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
-/** Measures the end of a log. */
+/** Measures the end of a leader's log. Full followers repeat their question each second, so no entry is read twice for one question. Safe for use by several threads. */
 final class LogSuffix {
-    /** Some storages read a slice into memory. */
-    private static final int MAX_SLICE_BYTES = 64 << 20;
+    private static final int READ_BYTES = 1 << 20;
+    private static final long MAX_READ_BYTES = 128 << 20;
+    private static final int MAX_REMEMBERED = 8;
 
-    private LogSuffix() {}
+    /** A leader only appends within its term. */
+    private record Question(long term, long index) {}
 
-    /** The size of the entries after an index. A large part of a segment counts as the whole segment. May block. */
-    static long bytesAfter(PartitionLog log, long index) {
-        long bytes = 0;
-        long last = log.bounds().lastIndex();
-        for (LogSegment segment : log.segments().reversed()) {
-            if (segment.firstIndex() <= index) {
-                try (LogSlice rest = log.readEntries(index + 1, last, MAX_SLICE_BYTES)) {
-                    return bytes + (rest.size() > MAX_SLICE_BYTES / 2 ? segment.sizeInBytes() : rest.size());
-                }
+    private record Measured(long nextIndex, long bytes) {}
+
+    private final SequencedMap<Question, Measured> known = new LinkedHashMap<>();
+
+    /** The size of the entries after an index. Answers the size of the whole log beyond 128 MiB, and for a dropped index. May block. */
+    synchronized long bytesAfter(PartitionLog log, long term, long index) {
+        Question question = new Question(term, index);
+        try {
+            Measured measured = goOn(log, known.getOrDefault(question, new Measured(index + 1, 0)));
+            known.putLast(question, measured);
+            if (known.size() > MAX_REMEMBERED) {
+                known.pollFirstEntry();
             }
-            bytes += segment.sizeInBytes();
-            last = segment.firstIndex() - 1;
+            return measured.bytes() < MAX_READ_BYTES ? measured.bytes() : log.sizeInBytes();
+        } catch (OffsetOutOfRangeException _) {
+            return log.sizeInBytes();
         }
-        return bytes;
+    }
+
+    private static Measured goOn(PartitionLog log, Measured from) {
+        long last = log.bounds().lastIndex();
+        Measured measured = from;
+        while (measured.nextIndex() <= last && measured.bytes() < MAX_READ_BYTES) {
+            EntryRun run = EntryRun.read(log, measured.nextIndex(), last, READ_BYTES);
+            if (run.isEmpty()) {
+                break;
+            }
+            measured =
+                    new Measured(run.nextIndex(), measured.bytes() + run.bytes().remaining());
+        }
+        return measured;
     }
 }

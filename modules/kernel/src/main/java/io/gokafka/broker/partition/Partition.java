@@ -9,6 +9,7 @@ import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
@@ -35,6 +36,7 @@ public final class Partition implements HostedPartition {
     private final PartitionReader reader;
     private final RecordDeletion deletion;
     private final LogTrim trim;
+    private final LogSuffix suffix = new LogSuffix();
     private final Compaction compaction;
     private final CopyWriter copy;
     private final LogPins pins;
@@ -249,16 +251,29 @@ public final class Partition implements HostedPartition {
         return config.tiering().isOn() && replica.lacksRoomToCommit(services.reachable());
     }
 
-    /** On a leader that {@linkplain #isBlockedByFullDisks is blocked}: the size of the entries that a voter lacks. Otherwise 0. May block. */
+    /** On an uploading leader that {@linkplain #isBlockedByFullDisks is blocked}: the size of the entries that a voter lacks. Otherwise 0. May block. */
     public long blockingBytes(BrokerId voter) {
-        if (!isBlockedByFullDisks()) {
+        if (!config.tiering().uploads() || !isBlockedByFullDisks()) {
             return 0;
         }
         return replica.status()
-                .filter(status -> status.voters().contains(voter))
-                .map(status -> status.matchIndex().get(voter))
-                .map(index -> LogSuffix.bytesAfter(replica.log(), index))
+                .filter(status ->
+                        status.voters().contains(voter) && status.matchIndex().containsKey(voter))
+                .map(status -> suffix.bytesAfter(
+                        replica.log(), status.role().term(), status.matchIndex().getOrDefault(voter, 0L)))
                 .orElse(0L);
+    }
+
+    /** The size of this replica's closed segments that uploads would free. */
+    public long freeableBytes() {
+        if (!config.tiering().uploads()) {
+            return 0;
+        }
+        long due = dueOffset();
+        return replica.log().segments().stream()
+                .filter(segment -> !segment.active() && segment.nextOffset() <= due)
+                .mapToLong(LogSegment::sizeInBytes)
+                .sum();
     }
 
     /** The offset up to which records are committed, and are not held back by the topic's delay. */

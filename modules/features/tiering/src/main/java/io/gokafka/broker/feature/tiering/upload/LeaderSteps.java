@@ -2,11 +2,13 @@ package io.gokafka.broker.feature.tiering.upload;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.memory.Reservation;
+import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.CheckTieringOff;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.feature.tiering.store.BadObjectException;
+import io.gokafka.broker.feature.tiering.store.Footer;
 import io.gokafka.broker.feature.tiering.store.ObjectBuilder;
 import io.gokafka.broker.feature.tiering.store.ObjectFormat;
 import io.gokafka.broker.feature.tiering.store.Upload;
@@ -21,6 +23,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What a partition's leader does for tiered storage in one term. Each step blocks, and decides from the committed list. For one thread at a time. */
 final class LeaderSteps {
@@ -72,16 +75,16 @@ final class LeaderSteps {
         }
         List<UploadParts.Step> steps = new ArrayList<>();
         if (uploads && !list.isEmpty() && wantedLocalStart(list) > Math.max(list.localStart(), list.start())) {
-            steps.add(() -> UploadParts.withPermit(parts.smallCalls(), this::moveLocalStart));
+            steps.add(this::moveLocalStart);
         }
         if (!list.isEmpty() && list.objects().getFirst().isIndex()) {
-            steps.add(() -> UploadParts.withPermit(parts.smallCalls(), this::openFirstIndex));
+            steps.add(this::openFirstIndex);
         }
         if (!IndexPlan.next(list.objects()).isEmpty()) {
-            steps.add(() -> UploadParts.withPermit(parts.smallCalls(), this::makeIndex));
+            steps.add(this::makeIndex);
         }
         if (isDue) {
-            steps.add(() -> UploadParts.withPermit(parts.uploads(), this::upload));
+            steps.add(this::upload);
         }
         return steps;
     }
@@ -104,22 +107,27 @@ final class LeaderSteps {
     }
 
     private void upload() throws InterruptedException {
+        Optional<TierChange.Append> change = UploadParts.callWithPermit(parts.uploads(), this::putNextObject);
+        if (change.isPresent()) {
+            commit(change.get());
+            clock.uploaded(change.get().object().bytes());
+        }
+    }
+
+    private Optional<TierChange.Append> putNextObject() throws InterruptedException {
         parts.gate().pass();
         long number = tier.list().changes();
         long from = tier.nextOffset();
         if (from >= partition.reader().lastStableOffset()
                 || partition.replica().role().term() != term) {
-            return;
+            return Optional.empty();
         }
-        TierChange.Append change;
         try (var _ = reserveObject(from)) {
             Built built = build(from, Long.MAX_VALUE, term, number);
             requireTerm(); // the object's name says that the leader of this term had these records
             parts.store().put(built.upload());
-            change = new TierChange.Append(number, built.upload().object(), built.terms());
+            return Optional.of(new TierChange.Append(number, built.upload().object(), built.terms()));
         }
-        commit(change);
-        clock.uploaded(change.object().bytes());
     }
 
     private record Built(Upload upload, List<TierList.Term> terms) {}
@@ -149,9 +157,16 @@ final class LeaderSteps {
             return;
         }
         long next = start;
-        for (TieredObject object : nextObjects(list, start, wanted)) {
-            UploadParts.withPermit(parts.uploads(), () -> verifyOrUpload(object));
-            next = Math.min(wanted, object.end());
+        try {
+            for (TieredObject object : nextObjects(list, start, wanted)) {
+                UploadParts.withPermit(parts.uploads(), () -> verifyOrUpload(object, start));
+                next = Math.min(wanted, object.end());
+            }
+        } catch (BadObjectException | ObjectStoreException e) {
+            if (next == start) {
+                throw e;
+            }
+            // The verified records leave the disks now, and the next step begins with this object.
         }
         commit(new TierChange.MoveLocalStart(list.changes(), next, tier.recoveriesUpTo(next)));
     }
@@ -159,24 +174,38 @@ final class LeaderSteps {
     /** The first objects with batches between two offsets; at least one object. */
     private List<TieredObject> nextObjects(TierList list, long from, long end) throws InterruptedException {
         List<TieredObject> listed = list.from(from);
-        List<TieredObject> objects = listed.getFirst().isIndex()
-                ? TierList.from(parts.store().listed(tier.log(), listed.getFirst()), from)
-                : listed;
+        List<TieredObject> objects =
+                listed.getFirst().isIndex() ? TierList.from(objectsOf(listed.getFirst()), from) : listed;
         return objects.stream()
                 .takeWhile(each -> !each.isIndex() && each.from() < end)
                 .limit(VERIFIED_A_STEP)
                 .toList();
     }
 
-    private void verifyOrUpload(TieredObject object) throws InterruptedException {
+    private List<TieredObject> objectsOf(TieredObject index) throws InterruptedException {
+        return UploadParts.callWithPermit(
+                parts.smallCalls(), () -> parts.store().listed(tier.log(), index));
+    }
+
+    private void verifyOrUpload(TieredObject object, long localStart) throws InterruptedException {
+        if (object.from() < partition.replica().log().bounds().startOffset()) {
+            verifyRest(object, localStart);
+            return;
+        }
         try {
             verify(object);
         } catch (BadObjectException lost) {
-            if (object.from() < partition.replica().log().bounds().startOffset()) {
-                throw lost;
-            }
             uploadAgain(object, lost);
             verify(object);
+        }
+    }
+
+    /** An object whose first records have left the disks cannot be made again. Damage in those records must not keep later records on the disks. */
+    private void verifyRest(TieredObject object, long offset) throws InterruptedException {
+        for (Footer.Chunk chunk : parts.store().footer(tier.log(), object).from(offset)) {
+            try (var _ = parts.memory().reserveAnyway(chunk.size())) {
+                var _ = parts.store().batches(tier.log(), object, chunk);
+            }
         }
     }
 
@@ -204,24 +233,27 @@ final class LeaderSteps {
     }
 
     private void makeIndex() throws InterruptedException {
-        parts.gate().pass();
         TierList list = tier.list();
         List<TieredObject> objects = IndexPlan.next(list.objects());
         if (!objects.isEmpty()) {
             Upload index = ObjectFormat.index(tier.log(), objects, term, list.changes());
-            requireTerm();
-            parts.store().put(index);
-            parts.store().require(tier.log(), index.object()); // after the change, only the index knows its objects
+            UploadParts.withPermit(parts.smallCalls(), () -> putIndex(index));
             commit(new TierChange.Replace(list.changes(), List.of(index.object())));
         }
+    }
+
+    private void putIndex(Upload index) throws InterruptedException {
+        parts.gate().pass();
+        requireTerm();
+        parts.store().put(index);
+        parts.store().require(tier.log(), index.object()); // after the change, only the index knows its objects
     }
 
     private void openFirstIndex() throws InterruptedException {
         TierList list = tier.list();
         if (!list.isEmpty() && list.objects().getFirst().isIndex()) {
             commit(new TierChange.Replace(
-                    list.changes(),
-                    parts.store().listed(tier.log(), list.objects().getFirst())));
+                    list.changes(), objectsOf(list.objects().getFirst())));
         }
     }
 
@@ -240,7 +272,11 @@ final class LeaderSteps {
         commit(new TierChange.Clear(number));
     }
 
-    /** Returns when the committed list shows the change. The group may complete a proposal before it tells its listeners. */
+    /**
+     * Returns when the committed list shows the change. The group may complete a proposal before it tells its listeners.
+     *
+     * <p>The caller holds no permit. Otherwise partitions that cannot commit would hold up the partitions that can free the disks.
+     */
     private void commit(TierChange change) throws InterruptedException {
         var _ = parts.cluster().await(tier.propose(change, term), COMMIT_TIMEOUT);
         if (tier.list().changes() == change.number()) {

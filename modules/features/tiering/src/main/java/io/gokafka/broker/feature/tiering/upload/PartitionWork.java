@@ -143,7 +143,7 @@ final class PartitionWork {
             LOG.log(Level.DEBUG, "tiering of {0} waits: {1}", partition.name(), e.getMessage());
             if (partition.isBlockedByFullDisks()) {
                 failed(
-                        "the followers' disks have no room for the records that must be committed before the uploads: add disk space");
+                        "the replicas' disks have no room for the records that must be committed before the uploads: add disk space");
             }
         }
         return false;

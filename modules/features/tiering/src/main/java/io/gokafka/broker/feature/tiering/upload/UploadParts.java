@@ -29,6 +29,11 @@ record UploadParts(
         void run() throws InterruptedException;
     }
 
+    /** A blocking call. */
+    interface Call<T> {
+        T run() throws InterruptedException;
+    }
+
     static UploadParts of(ClusterCaller cluster, TierStore store, Problems problems) {
         int uploads = Math.clamp(MemoryAccount.HEAP.partOfHeap(12) / ObjectBuilder.MAX_BYTES, 2, 12);
         return new UploadParts(
@@ -42,9 +47,16 @@ record UploadParts(
     }
 
     static void withPermit(Semaphore permits, Step step) throws InterruptedException {
+        var _ = callWithPermit(permits, () -> {
+            step.run();
+            return true;
+        });
+    }
+
+    static <T> T callWithPermit(Semaphore permits, Call<T> call) throws InterruptedException {
         permits.acquire();
         try {
-            step.run();
+            return call.run();
         } finally {
             permits.release();
         }
