@@ -6,6 +6,7 @@ import com.nimbusds.jose.util.JSONObjectUtils;
 import io.gokafka.api.schema.WireFormat;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.Image;
+import io.gokafka.distribution.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -87,6 +88,23 @@ class ConsoleIT {
         }
         browse("http://" + kafka.cluster().node(0).http(), "queue", queue);
         assertEquals(List.of("first", MARKUP, MARKUP), Reading.values(Reading.all(kafka, queue, 0)));
+    }
+
+    @Test
+    @Tag("long")
+    void tieredRecordsAreCountedAndFound(@TempDir Path folder) throws Exception {
+        String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
+        try (TestCluster cluster =
+                TestCluster.ofThree(folder, "object-store=" + store, "retention-check-interval=1s")) {
+            Kafka kafka = Kafka.of(cluster);
+            String topic = kafka.topic(1, Map.of("remote.storage.enable", "true", "local.retention.bytes", "0"));
+            try (var producer = kafka.producer()) {
+                for (int i = 0; i < 1_234; i++) {
+                    var _ = producer.send(new ProducerRecord<>(topic, "order-" + i, i == 7 ? "needle" : "hay"));
+                }
+            }
+            browse("http://" + cluster.node(0).http(), "tiering", topic);
+        }
     }
 
     @Test

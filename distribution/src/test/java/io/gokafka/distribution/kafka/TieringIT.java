@@ -7,11 +7,13 @@ import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -45,6 +47,53 @@ final class TieringIT {
     @CsvSource({"jgroups, rocksdb, file", "jgroups-raft, file, rocksdb", "jgroups-raft, rocksdb, file"})
     void theSameWithOtherPlugins(String consensus, String storage, String otherStorage) throws Exception {
         tierAndRefill(consensus, storage, otherStorage);
+    }
+
+    @Test
+    @Tag("long")
+    void aMissingObjectSkipsNoJobAndCostsNoAttempt() throws Exception {
+        Path store = Files.createDirectory(folder.resolve("store"));
+        try (TestCluster cluster = TestCluster.ofThree(
+                        folder,
+                        "object-store=" + store.toUri(),
+                        "share-topic-partitions=1",
+                        "group-share-heartbeat-interval=500ms");
+                Queue queue = new Queue(Kafka.of(cluster), "jobs", 1)) {
+            queue.kafka.fill(queue.name, 0, 3);
+            cluster.run(
+                    "topics",
+                    "alter",
+                    queue.name,
+                    "--config",
+                    "remote.storage.enable=true",
+                    "--config",
+                    "local.retention.bytes=0");
+            Await.until(
+                    "the jobs have left the disks",
+                    Kafka.PATIENCE,
+                    () -> offset(queue.admin, queue.name, OffsetSpec.earliestLocal()) == 3);
+            Path object = firstObject(store);
+            Path aside = Files.move(object, folder.resolve("aside"));
+
+            try (var worker = queue.worker();
+                    GokafkaClient client = cluster.connect()) {
+                Await.until("the missing object is named", Kafka.PATIENCE, () -> {
+                    assertEquals(0, worker.poll(Queue.POLL).count());
+                    return client.tiering().describe(queue.name).partitions().stream()
+                            .anyMatch(each -> each.problem().contains(object.getFileName() + " is missing"));
+                });
+                Files.move(aside, object);
+                assertEquals(List.of("0#1", "1#1", "2#1"), Queue.accept(worker, 3));
+            }
+        }
+    }
+
+    private static Path firstObject(Path store) throws IOException {
+        try (Stream<Path> tree = Files.walk(store)) {
+            return tree.filter(path -> path.getFileName().toString().startsWith("0".repeat(20) + "-"))
+                    .findAny()
+                    .orElseThrow();
+        }
     }
 
     private void tierAndRefill(String consensus, String storage, String otherStorage) throws Exception {

@@ -194,6 +194,7 @@ final class CheckerTest {
                 attempts,
                 letters,
                 removed ? Set.of(ID) : Set.of(),
+                Set.of(),
                 List.of(counts),
                 shares);
         assertEquals(

@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
  *
  * @param topicId the topic's id at the end
  * @param removed the ids of the jobs that retention or compaction has removed, finished or not
+ * @param tiered the ids of the jobs that left the disks before their first delivery
  */
 record History(
         Settings settings,
@@ -18,6 +19,7 @@ record History(
         List<Attempt> attempts,
         List<Letter> letters,
         Set<Integer> removed,
+        Set<Integer> tiered,
         List<Counts> counts,
         List<Share> shares) {
     /** The brokers' figures of one partition. */

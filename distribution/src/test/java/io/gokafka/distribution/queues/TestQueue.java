@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.AlterTopicConfig;
+import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.client.ClientConfig;
@@ -41,6 +42,7 @@ final class TestQueue implements AutoCloseable {
     private final Tasks workers = new Tasks();
     private final Collection<Attempt> attempts = new ConcurrentLinkedQueue<>();
     private final List<History.Share> shares = new ArrayList<>();
+    private final Set<Integer> tiered = new HashSet<>();
     private final Map<String, Integer> deliveriesByClient = new ConcurrentHashMap<>();
     private UUID topicId = new UUID(0, 0);
 
@@ -112,6 +114,21 @@ final class TestQueue implements AutoCloseable {
         Await.until(name + " removes a job that waits", Brokers.TIMEOUT, () -> {
             assertDoesNotThrow(() -> write(1));
             return removedJobs().anyMatch(job -> !job.aborted() && !delivered.contains(job.id()));
+        });
+    }
+
+    void awaitAWaitingJobThatOnlyTheStoreHas() {
+        Set<Integer> delivered = attempts.stream().map(Attempt::job).collect(Collectors.toSet());
+        Await.until(name + " has a waiting job that only the store has", Brokers.TIMEOUT, () -> {
+            for (DescribeTiering.Partition partition :
+                    client.tiering().describe(name).partitions()) {
+                currentJobs()
+                        .filter(job -> !job.aborted() && !delivered.contains(job.id()))
+                        .filter(job -> job.position().partition() == partition.partition()
+                                && job.position().offset() < partition.localStartOffset())
+                        .forEach(job -> tiered.add(job.id()));
+            }
+            return !tiered.isEmpty();
         });
     }
 
@@ -187,7 +204,8 @@ final class TestQueue implements AutoCloseable {
             var _ = brokers.read(settings.letterTopicName(), 1, record -> letters.add(Letter.of(record)));
         }
         Set<Integer> removed = settings.removesJobs ? removedJobs().map(Job::id).collect(Collectors.toSet()) : Set.of();
-        return new History(settings, topicId, writer.jobs(), List.copyOf(attempts), letters, removed, counts, shares);
+        return new History(
+                settings, topicId, writer.jobs(), List.copyOf(attempts), letters, removed, tiered, counts, shares);
     }
 
     /** The lag does not tell: it leaves out delayed jobs, and has a last marker until a worker passes that marker. */

@@ -1,6 +1,5 @@
 package io.gokafka.distribution.queues;
 
-import io.gokafka.distribution.Await;
 import java.util.Map;
 
 /** Jobs leave the disks while they wait, so workers and dead letters read them from the object store. */
@@ -12,15 +11,11 @@ record Tiering() implements Feature {
 
     @Override
     public void whileIdle(TestQueue queue) {
-        Await.until(
-                queue.name + " has jobs that only the store has",
-                Brokers.TIMEOUT,
-                () -> queue.client.tiering().describe(queue.name).partitions().stream()
-                        .anyMatch(each -> each.localStartOffset() > 0));
+        queue.awaitAWaitingJobThatOnlyTheStoreHas();
     }
 
     @Override
     public boolean hadEffect(History history) {
-        return !history.attempts().isEmpty();
+        return history.attempts().stream().anyMatch(attempt -> history.tiered().contains(attempt.job()));
     }
 }

@@ -93,6 +93,17 @@ const scenarios = {
     assert.equal(await page.getByLabel('Search for').inputValue(), '(a*){900}');
   },
 
+  async tiering(topic) {
+    await open('Topics', topic);
+    await use('link', 'Tiering');
+    await page.getByRole('row', { name: /^0 1,234 1,234 / }).waitFor();
+    await inspect('tiering');
+    await use('link', 'Messages');
+    await see('order-1233');
+    await type('Search for', 'needle\n');
+    await see('Found 1 in 1,234 records');
+  },
+
   /** The second search drops two rows, keeps one and adds one. */
   async rows(first, second) {
     await use('link', 'Topics');
