@@ -218,9 +218,7 @@ final class Aftermath {
     }
 
     private void noteProblems() {
-        wrongOfClients(run, world.cluster()).stream()
-                .filter(problem -> store.isEmpty() || !problem.contains("object store"))
-                .forEach(wrong::add);
+        wrong.addAll(wrongOfClients(run, world.cluster()));
     }
 
     /** What no client should have seen. */

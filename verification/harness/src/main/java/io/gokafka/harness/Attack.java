@@ -192,6 +192,7 @@ final class Attack {
             librdkafka.start();
             aftermath.awaitBeginning(plan);
             run.setCalm(false);
+            store.ifPresent(_ -> run.problems().bearFailuresOfTheStore());
             Optional<StoreFaults> storeFaults = store.map(folder ->
                     new StoreFaults(folder, seed, what -> history.add(new Event.Fault(history.now(), "faults", what))));
             try {

@@ -23,6 +23,7 @@ public final class Problems {
     private final ConcurrentLinkedQueue<Problem> found = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final Map<String, Integer> borne = new TreeMap<>();
+    private volatile boolean hasFaultyStore;
 
     /**
      * Something that no client should have seen.
@@ -38,6 +39,11 @@ public final class Problems {
     /** None yet; times are those of a history. */
     public Problems(History history) {
         this.history = history;
+    }
+
+    /** From now on, failures that name the object store are borne. */
+    public void bearFailuresOfTheStore() {
+        hasFaultyStore = true;
     }
 
     /** Notes a failure: it is borne or kept, as {@link Errors} says. */
@@ -84,8 +90,10 @@ public final class Problems {
     }
 
     private void keep(String client, String what, Optional<Throwable> failure) {
-        if (count.incrementAndGet() <= KEPT) {
-            String message = failure.map(f -> what + ": " + f).orElse(what);
+        String message = failure.map(f -> what + ": " + f).orElse(what);
+        if (hasFaultyStore && failure.isPresent() && message.contains("object store")) {
+            borne("the object store fails");
+        } else if (count.incrementAndGet() <= KEPT) {
             found.add(new Problem(
                     history.now(),
                     client,
