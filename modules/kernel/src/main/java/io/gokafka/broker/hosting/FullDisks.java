@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -79,7 +80,8 @@ public final class FullDisks {
         Map<PartitionKey, ReservePlan.Need> needs = new HashMap<>();
         for (PartitionKey key : hosted.keys()) {
             DescribeLeaders.Leader leader = answers.get(key);
-            needs.put(key, new ReservePlan.Need(leader == null ? 0 : leader.blockingBytes(), freeableBytes(key)));
+            OptionalLong missing = leader == null ? OptionalLong.empty() : OptionalLong.of(leader.blockingBytes());
+            needs.put(key, new ReservePlan.Need(missing, freeableAsFollower(key)));
         }
         Map<PartitionKey, Long> allowed = ReservePlan.of(needs, space.restOfReserve());
         for (PartitionKey key : hosted.keys()) {
@@ -88,9 +90,12 @@ public final class FullDisks {
         }
     }
 
-    private long freeableBytes(PartitionKey key) {
+    private long freeableAsFollower(PartitionKey key) {
         try {
-            return hosted.find(key).orElse(null) instanceof Partition partition ? partition.freeableBytes() : 0;
+            return hosted.find(key).orElse(null) instanceof Partition partition
+                            && !partition.replica().isLeader()
+                    ? partition.freeableBytes()
+                    : 0;
         } catch (StorageException | IllegalStateException _) {
             return 0; // the log is closed or has failed, which its replica reports
         }

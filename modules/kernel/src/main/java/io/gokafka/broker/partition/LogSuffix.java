@@ -1,6 +1,8 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.storage.EntryRun;
+import io.gokafka.api.storage.EntryVerifier;
+import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
 import java.util.LinkedHashMap;
@@ -19,7 +21,7 @@ final class LogSuffix {
 
     private final SequencedMap<Question, Measured> known = new LinkedHashMap<>();
 
-    /** The size of the entries after an index. Answers the size of the whole log beyond 128 MiB, and for a dropped index. May block. */
+    /** The size of the entries after an index. Beyond 128 MiB, whole segments count. After a dropped index, the whole log counts. May block. */
     synchronized long bytesAfter(PartitionLog log, long term, long index) {
         Question question = new Question(term, index);
         try {
@@ -28,17 +30,30 @@ final class LogSuffix {
             if (known.size() > MAX_REMEMBERED) {
                 known.pollFirstEntry();
             }
-            return measured.bytes() < MAX_READ_BYTES ? measured.bytes() : log.sizeInBytes();
+            return measured.bytes() < MAX_READ_BYTES
+                    ? measured.bytes()
+                    : measured.bytes() + segmentBytesFrom(log, measured.nextIndex());
         } catch (OffsetOutOfRangeException _) {
             return log.sizeInBytes();
         }
+    }
+
+    private static long segmentBytesFrom(PartitionLog log, long index) {
+        long bytes = 0;
+        for (LogSegment segment : log.segments().reversed()) {
+            bytes += segment.sizeInBytes();
+            if (segment.firstIndex() <= index) {
+                break;
+            }
+        }
+        return bytes;
     }
 
     private static Measured goOn(PartitionLog log, Measured from) {
         long last = log.bounds().lastIndex();
         Measured measured = from;
         while (measured.nextIndex() <= last && measured.bytes() < MAX_READ_BYTES) {
-            EntryRun run = EntryRun.read(log, measured.nextIndex(), last, READ_BYTES);
+            EntryRun run = EntryVerifier.read(log, measured.nextIndex(), last, READ_BYTES);
             if (run.isEmpty()) {
                 break;
             }

@@ -264,14 +264,14 @@ public final class Partition implements HostedPartition {
                 .orElse(0L);
     }
 
-    /** The size of this replica's closed segments that uploads would free. */
+    /** The size of this replica's closed segments that uploads free on a full disk. An open transaction and a delay keep records on the disks. */
     public long freeableBytes() {
-        if (!config.tiering().uploads()) {
+        if (!config.tiering().uploads() || dueOffset() < reader.highWatermark()) {
             return 0;
         }
-        long due = dueOffset();
+        long stable = reader.lastStableOffset();
         return replica.log().segments().stream()
-                .filter(segment -> !segment.active() && segment.nextOffset() <= due)
+                .filter(segment -> !segment.active() && segment.nextOffset() <= stable)
                 .mapToLong(LogSegment::sizeInBytes)
                 .sum();
     }
