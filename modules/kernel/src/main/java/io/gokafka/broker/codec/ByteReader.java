@@ -81,6 +81,11 @@ public final class ByteReader {
         return values;
     }
 
+    /** Whether bytes are left. */
+    public boolean hasMore() {
+        return buffer.hasRemaining();
+    }
+
     /** Nothing may be left over: bytes that nobody reads are a format that nobody knows. */
     public void end() {
         if (buffer.hasRemaining()) {

@@ -17,6 +17,7 @@ import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.state.FeatureLevel;
@@ -72,12 +73,18 @@ final class OffsetState implements PortableState<GroupOffsets> {
     @Override
     public byte[] export(String group, RequestContext reader) throws InterruptedException {
         Asker who = cluster.asker(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE, group));
-        GroupOffsets all = cluster.kernel().leader().isBroker(reader) ? coordinated(group) : stored(group);
+        boolean isForBroker = cluster.kernel().leader().isBroker(reader);
+        ClusterImage before = cluster.image();
+        GroupOffsets all = isForBroker ? coordinated(group) : stored(group).offsets();
         Map<TopicPartition, CommittedOffset> visible = new TreeMap<>(all.offsets());
         visible.keySet().removeIf(partition -> !who.sees(partition.topic()));
         Set<TopicPartition> copied = new TreeSet<>(all.copied());
         copied.retainAll(visible.keySet());
-        return bytes(visible, copied);
+        ByteWriter out = encode(visible, copied);
+        if (isForBroker) {
+            CoordinatedOffsets.writeTopicIds(out, visible.keySet(), before);
+        }
+        return out.toBytes();
     }
 
     @Override
@@ -95,7 +102,8 @@ final class OffsetState implements PortableState<GroupOffsets> {
             FetchOffsets.Result corrected = cluster.committed(
                     recovered.correct(new FetchOffsets.Result(group.getValue().offsets(), Set.of())));
             parts.put(
-                    group.getKey(), bytes(corrected.offsets(), group.getValue().copied()));
+                    group.getKey(),
+                    encode(corrected.offsets(), group.getValue().copied()).toBytes());
         }
         return parts;
     }
@@ -104,25 +112,28 @@ final class OffsetState implements PortableState<GroupOffsets> {
         return cluster.committed(coordinators.require(group).exportOffsets(group));
     }
 
-    private GroupOffsets stored(String group) throws InterruptedException {
+    private CoordinatedOffsets stored(String group) throws InterruptedException {
         if (cluster.image().topic(TopicNames.CONSUMER_OFFSETS).isEmpty()) {
-            return NONE;
+            return new CoordinatedOffsets(NONE, Map.of());
         }
         BrokerId coordinator = coordinators.locate(group).id();
-        return coordinator.equals(cluster.kernel().self())
-                ? coordinated(group)
-                : parse(cluster.ask(coordinator, new ExportState(kind(), group)).data());
+        if (coordinator.equals(cluster.kernel().self())) {
+            return new CoordinatedOffsets(coordinated(group), Map.of());
+        }
+        ByteReader in = new ByteReader(
+                cluster.ask(coordinator, new ExportState(kind(), group)).data());
+        return new CoordinatedOffsets(parse(in), CoordinatedOffsets.readTopicIds(in));
     }
 
     @Override
     public GroupOffsets read(String group, Exported exported) throws InterruptedException {
-        return parse(exported.part(group));
+        return parse(new ByteReader(exported.part(group)));
     }
 
     @Override
     public ImportReport importFrom(String group, GroupOffsets there, ImportTerms terms) throws InterruptedException {
         boolean hasMarks = cluster.image().level().includes(FeatureLevel.STANDBY);
-        GroupOffsets here = hasMarks ? stored(group) : unmarked.read(group);
+        GroupOffsets here = hasMarks ? stored(group).ofTopicsIn(cluster.image()) : unmarked.read(group);
         OffsetImport wanted = OffsetImport.towards(there, here, terms);
         OffsetImport changes = wanted.allowedBy(here);
         List<Finding> findings = new ArrayList<>(ahead(group, there, here, wanted));
@@ -145,7 +156,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
         try {
             for (OffsetImport piece : changes.pieces(group)) {
                 if (hasMarks) {
-                    byte[] data = bytes(piece.put(), piece.removed());
+                    byte[] data = encode(piece.put(), piece.removed()).toBytes();
                     List<UUID> topics = terms.topicIds(piece.partitions());
                     var _ = cluster.askCoordinator(
                             group, new ImportState(kind(), group, data, topics, terms.term(), terms.round()));
@@ -198,7 +209,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
 
     @Override
     public void store(ImportState request, RequestContext sender) throws InterruptedException {
-        GroupOffsets sent = parse(request.data());
+        GroupOffsets sent = parse(new ByteReader(request.data()));
         OffsetImport wanted = new OffsetImport(sent.offsets(), sent.copied());
         var _ = cluster.committed(coordinators
                 .require(request.part())
@@ -209,7 +220,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
     }
 
     /** Offsets, and then some partitions: in an export the copied ones, and in an import those to delete. */
-    private static byte[] bytes(Map<TopicPartition, CommittedOffset> offsets, Set<TopicPartition> partitions) {
+    private static ByteWriter encode(Map<TopicPartition, CommittedOffset> offsets, Set<TopicPartition> partitions) {
         ByteWriter out = new ByteWriter().partitions(new TreeSet<>(offsets.keySet()));
         new TreeMap<>(offsets)
                 .values()
@@ -217,11 +228,10 @@ final class OffsetState implements PortableState<GroupOffsets> {
                         .text(each.metadata())
                         .number(each.commitTime())
                         .number(each.term()));
-        return out.partitions(new TreeSet<>(partitions)).toBytes();
+        return out.partitions(new TreeSet<>(partitions));
     }
 
-    private static GroupOffsets parse(byte[] data) {
-        ByteReader in = new ByteReader(data);
+    private static GroupOffsets parse(ByteReader in) {
         Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>();
         for (TopicPartition partition : in.partitions()) {
             offsets.put(partition, new CommittedOffset(in.number(), in.text(), in.number(), in.number()));
