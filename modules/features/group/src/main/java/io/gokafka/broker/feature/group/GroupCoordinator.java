@@ -288,8 +288,8 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return query(request.group(), group -> offsets.fetch(group, request));
     }
 
-    CompletableFuture<GroupOffsets> exportOffsets(String name) {
-        return query(name, offsets::export);
+    CompletableFuture<CoordinatedOffsets> exportOffsets(String name) {
+        return query(name, group -> CoordinatedOffsets.of(offsets.export(group), group));
     }
 
     /** The offsets of all groups that have some, at one moment. */

@@ -17,7 +17,6 @@ import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.GroupOffsets;
-import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.state.FeatureLevel;
@@ -74,15 +73,15 @@ final class OffsetState implements PortableState<GroupOffsets> {
     public byte[] export(String group, RequestContext reader) throws InterruptedException {
         Asker who = cluster.asker(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE, group));
         boolean isForBroker = cluster.kernel().leader().isBroker(reader);
-        ClusterImage before = cluster.image();
-        GroupOffsets all = isForBroker ? coordinated(group) : stored(group).offsets();
+        CoordinatedOffsets told = isForBroker ? coordinated(group) : stored(group);
+        GroupOffsets all = told.offsets();
         Map<TopicPartition, CommittedOffset> visible = new TreeMap<>(all.offsets());
         visible.keySet().removeIf(partition -> !who.sees(partition.topic()));
         Set<TopicPartition> copied = new TreeSet<>(all.copied());
         copied.retainAll(visible.keySet());
         ByteWriter out = encode(visible, copied);
         if (isForBroker) {
-            CoordinatedOffsets.writeTopicIds(out, visible.keySet(), before);
+            told.writeTopicIds(out, visible.keySet());
         }
         return out.toBytes();
     }
@@ -108,7 +107,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
         return parts;
     }
 
-    private GroupOffsets coordinated(String group) throws InterruptedException {
+    private CoordinatedOffsets coordinated(String group) throws InterruptedException {
         return cluster.committed(coordinators.require(group).exportOffsets(group));
     }
 
@@ -118,7 +117,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
         }
         BrokerId coordinator = coordinators.locate(group).id();
         if (coordinator.equals(cluster.kernel().self())) {
-            return new CoordinatedOffsets(coordinated(group), Map.of());
+            return coordinated(group);
         }
         ByteReader in = new ByteReader(
                 cluster.ask(coordinator, new ExportState(kind(), group)).data());
