@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.distribution.Await;
+import io.gokafka.distribution.BrokerNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,8 +41,9 @@ class ExportRightsIT {
             cluster.brokers.run("consume", topic, "--queue", name + "-queue");
         }
 
-        try (RawConnection nobody = logIn(cluster, cluster.user());
-                RawConnection owner = logIn(cluster, cluster.user(name))) {
+        String ownerName = cluster.user(name);
+        try (RawConnection nobody = logIn(cluster.raw(), cluster.user());
+                RawConnection owner = logIn(cluster.raw(), ownerName)) {
             for (String part : List.of(
                     "acls\n",
                     "quotas\n",
@@ -63,10 +65,15 @@ class ExportRightsIT {
             assertNotEquals("", schemas);
             assertFalse(schemas.contains(hidden), schemas);
         }
+        for (BrokerNode node : cluster.brokers.nodes()) { // all but one ask the metadata's leader
+            try (RawConnection owner = logIn(cluster.raw(node), ownerName)) {
+                String positions = data(export(owner, "queues\n" + name + "-queue"));
+                assertTrue(positions.contains(name) && !positions.contains(hidden), positions);
+            }
+        }
     }
 
-    private static RawConnection logIn(SecureCluster cluster, String user) throws Exception {
-        RawConnection connection = cluster.raw();
+    private static RawConnection logIn(RawConnection connection, String user) throws Exception {
         SecureCluster.logIn(connection, "PLAIN", "\0" + user + "\0" + SecureCluster.PASSWORD);
         return connection;
     }

@@ -220,7 +220,11 @@ final class SecureCluster implements AutoCloseable {
 
     /** A connection to the first broker that has not logged in. */
     RawConnection raw() throws IOException {
-        return new RawConnection(brokers.node(0).kafka(), trust().tls().getSocketFactory());
+        return raw(brokers.node(0));
+    }
+
+    RawConnection raw(BrokerNode node) throws IOException {
+        return new RawConnection(node.kafka(), trust().tls().getSocketFactory());
     }
 
     static SaslAuthenticateResponseData logIn(RawConnection connection, String mechanism, String message)

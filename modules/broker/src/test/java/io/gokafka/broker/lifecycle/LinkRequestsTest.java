@@ -167,6 +167,15 @@ final class LinkRequestsTest {
     }
 
     @Test
+    void aPromotionNamesATopicThatTheSourceDoesNotList() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            link(cluster).unlistTopic(TOPIC);
+            cluster.ask(new PromoteTopics(LINK, List.of(TOPIC), Mode.FORCE));
+            assertContains("in a topic that the source does not list: " + TOPIC, awaitPromoted(cluster));
+        }
+    }
+
+    @Test
     void aPromotionNamesAGroupThatHasReadFurtherHere() {
         try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
             link(cluster).commit("readers", FIRST, CommittedOffset.of(0));

@@ -188,6 +188,7 @@ final class InMemoryConnection implements Source {
         @Override
         public List<Topic> list() {
             return ask(() -> source.topics.entrySet().stream()
+                    .filter(each -> !source.unlistedTopics.contains(each.getKey()))
                     .map(each -> new Topic(
                             each.getKey(),
                             each.getValue().id(),

@@ -36,6 +36,7 @@ public final class InMemorySource {
     final Map<String, Map<TopicPartition, Long>> startOffsets = new TreeMap<>();
     final Map<String, Map<String, String>> groupSettings = new TreeMap<>();
     volatile BiFunction<String, String, Optional<byte[]>> exports = (_, _) -> Optional.empty();
+    final Set<String> unlistedTopics = new HashSet<>();
     final Set<String> groupsWithMembers = new HashSet<>();
     final Set<String> unstableGroups = new HashSet<>();
     SourceAccess.Acls acls = new SourceAccess.Acls(List.of(), List.of());
@@ -82,6 +83,11 @@ public final class InMemorySource {
     /** Deletes a topic. */
     public void deleteTopic(String name) {
         change(() -> topics.remove(name));
+    }
+
+    /** Leaves a topic out of the list of topics, as a broker does that is behind in the metadata. The topic's partitions still answer. */
+    public void unlistTopic(String name) {
+        change(() -> unlistedTopics.add(name));
     }
 
     /** The id of a topic; never {@link SourceTopics#NO_ID}. */
