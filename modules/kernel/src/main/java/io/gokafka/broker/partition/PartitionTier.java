@@ -106,6 +106,14 @@ public final class PartitionTier {
         return wantedEnd > nextOffset();
     }
 
+    /**
+     * The offset at which an object of some bytes ends at the latest. The disks free only whole segments and whole objects, so an object that
+     * crossed the end of a large segment would keep that segment on the disks.
+     */
+    public long objectLimit(long from, int maxBytes) {
+        return TierSegments.objectLimit(from, replica.log().segments(), maxBytes);
+    }
+
     /** The size of the batch that has an offset. Blocks. */
     public int batchBytesAt(long offset) {
         return batches.sizeAt(offset);

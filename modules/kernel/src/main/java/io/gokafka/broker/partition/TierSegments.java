@@ -50,6 +50,25 @@ final class TierSegments {
                 .toList();
     }
 
+    /**
+     * Where an object that begins at an offset ends at the latest: with the offset's segment, or with further closed segments that fit into the
+     * object. {@link Long#MAX_VALUE} when the offset's segment is not closed.
+     */
+    static long objectLimit(long offset, List<LogSegment> stored, long maxBytes) {
+        long limit = Long.MAX_VALUE;
+        long bytes = 0;
+        for (LogSegment segment : stored) {
+            if (segment.nextOffset() > offset) {
+                bytes += segment.sizeInBytes();
+                if (segment.active() || (bytes > maxBytes && limit != Long.MAX_VALUE)) {
+                    break;
+                }
+                limit = segment.nextOffset();
+            }
+        }
+        return limit;
+    }
+
     private static LogSegment cut(LogSegment segment, long offset) {
         double part = (double) (segment.nextOffset() - offset) / (segment.nextOffset() - segment.baseOffset());
         return new LogSegment(

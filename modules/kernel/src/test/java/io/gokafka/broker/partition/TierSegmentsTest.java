@@ -7,6 +7,7 @@ import io.gokafka.api.storage.LogSegment;
 import io.gokafka.broker.tier.TierChange;
 import io.gokafka.broker.tier.TierList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class TierSegmentsTest {
@@ -26,5 +27,21 @@ final class TierSegmentsTest {
     void uploadedBytesThatAreStillOnTheDiskDoNotCountTwiceForRetention() {
         assertEquals(List.of(900L, 0L, 20L), sizes(0));
         assertEquals(List.of(900L, 0L, 20L), sizes(10), "a segment's size includes its dropped entries");
+    }
+
+    @Test
+    void anObjectEndsWithALargeSegmentOrWithTheLastSmallSegmentThatFits() {
+        List<LogSegment> stored = List.of(
+                new LogSegment(1, 0, 100, 5_000, 0, false),
+                new LogSegment(2, 100, 110, 400, 0, false),
+                new LogSegment(3, 110, 120, 400, 0, false),
+                new LogSegment(4, 120, 130, 400, 0, false),
+                new LogSegment(5, 130, 140, 1, 0, true));
+
+        assertEquals(
+                List.of(100L, 100L, 120L, 130L, Long.MAX_VALUE),
+                Stream.of(0, 99, 100, 115, 130)
+                        .map(from -> TierSegments.objectLimit(from, stored, 1_000))
+                        .toList());
     }
 }

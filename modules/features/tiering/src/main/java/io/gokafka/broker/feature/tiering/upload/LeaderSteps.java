@@ -40,6 +40,10 @@ final class LeaderSteps {
     private final UploadClock clock;
 
     private boolean isTermChecked;
+
+    /** The end of the first local object, as last seen. An index hides that end from {@link #due}. */
+    private long firstLocalEnd;
+
     private volatile long dueSince;
     private volatile boolean isUploadDue;
 
@@ -74,7 +78,7 @@ final class LeaderSteps {
             return list.isEmpty() ? List.of() : List.of(this::clear);
         }
         List<UploadParts.Step> steps = new ArrayList<>();
-        if (uploads && !list.isEmpty() && wantedLocalStart(list) > Math.max(list.localStart(), list.start())) {
+        if (uploads && !list.isEmpty() && wantedLocalStart(list) >= Math.max(localStart(list) + 1, firstLocalEnd)) {
             steps.add(this::moveLocalStart);
         }
         if (!list.isEmpty() && list.objects().getFirst().isIndex()) {
@@ -87,6 +91,10 @@ final class LeaderSteps {
             steps.add(this::upload);
         }
         return steps;
+    }
+
+    private static long localStart(TierList list) {
+        return Math.max(list.localStart(), list.start());
     }
 
     private long wantedLocalStart(TierList list) {
@@ -123,7 +131,7 @@ final class LeaderSteps {
             return Optional.empty();
         }
         try (var _ = reserveObject(from)) {
-            Built built = build(from, Long.MAX_VALUE, term, number);
+            Built built = build(from, tier.objectLimit(from, ObjectBuilder.MAX_BYTES), term, number);
             requireTerm(); // the object's name says that the leader of this term had these records
             parts.store().put(built.upload());
             return Optional.of(new TierChange.Append(number, built.upload().object(), built.terms()));
@@ -148,19 +156,28 @@ final class LeaderSteps {
         }
     }
 
-    /** The disks may have the only good copy of an object, so each object is verified before its records leave the disks. */
+    /**
+     * The disks may have the only good copy of an object, so each object is verified before its records leave the disks. The records of an object
+     * leave together, because a part of an object could not be uploaded again.
+     */
     private void moveLocalStart() throws InterruptedException {
         TierList list = tier.list();
-        long start = Math.max(list.localStart(), list.start());
+        long start = localStart(list);
         long wanted = wantedLocalStart(list);
         if (wanted <= start) {
             return;
         }
+        List<TieredObject> local = nextObjects(list, start);
+        firstLocalEnd = local.getFirst().end();
+        if (wanted < firstLocalEnd) {
+            return;
+        }
         long next = start;
         try {
-            for (TieredObject object : nextObjects(list, start, wanted)) {
+            for (TieredObject object :
+                    local.stream().takeWhile(each -> each.end() <= wanted).toList()) {
                 UploadParts.withPermit(parts.uploads(), () -> verifyOrUpload(object, start));
-                next = Math.min(wanted, object.end());
+                next = object.end();
             }
         } catch (BadObjectException | ObjectStoreException e) {
             if (next == start) {
@@ -171,13 +188,13 @@ final class LeaderSteps {
         commit(new TierChange.MoveLocalStart(list.changes(), next, tier.recoveriesUpTo(next)));
     }
 
-    /** The first objects with batches between two offsets; at least one object. */
-    private List<TieredObject> nextObjects(TierList list, long from, long end) throws InterruptedException {
+    /** The first objects with batches from an offset on; at least one object. */
+    private List<TieredObject> nextObjects(TierList list, long from) throws InterruptedException {
         List<TieredObject> listed = list.from(from);
         List<TieredObject> objects =
                 listed.getFirst().isIndex() ? TierList.from(objectsOf(listed.getFirst()), from) : listed;
         return objects.stream()
-                .takeWhile(each -> !each.isIndex() && each.from() < end)
+                .takeWhile(each -> !each.isIndex())
                 .limit(VERIFIED_A_STEP)
                 .toList();
     }
@@ -200,7 +217,7 @@ final class LeaderSteps {
         }
     }
 
-    /** An object whose first records have left the disks cannot be made again. Damage in those records must not keep later records on the disks. */
+    /** An object whose first records are deleted cannot be made again. Damage in those records must not keep later records on the disks. */
     private void verifyRest(TieredObject object, long offset) throws InterruptedException {
         for (Footer.Chunk chunk : parts.store().footer(tier.log(), object).from(offset)) {
             try (var _ = parts.memory().reserveAnyway(chunk.size())) {
