@@ -88,8 +88,7 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
      */
     private List<GroupRecord> unnoted(Group group, long now) {
         return group.offsets().entrySet().stream()
-                .filter(e -> e.getValue().topic().isEmpty()
-                        || (e.getValue().isCopied() && !topics.isCopy(e.getKey().topic())))
+                .filter(e -> e.getValue().topic().isEmpty() || isPromoted(e.getKey(), e.getValue()))
                 .filter(e -> !group.pending().has(e.getKey()))
                 .flatMap(e -> topics
                         .mark(e.getKey().topic())
@@ -98,6 +97,15 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
                         .stream())
                 .limit(NOTED_AT_ONCE)
                 .toList();
+    }
+
+    /** A broker that is behind in the metadata may know a deleted topic of the same name, which was no copy. */
+    private boolean isPromoted(TopicPartition partition, StoredOffset stored) {
+        return stored.isCopied()
+                && topics.mark(partition.topic())
+                        .map(TopicMark::id)
+                        .equals(stored.topic().map(TopicMark::id))
+                && !topics.isCopy(partition.topic());
     }
 
     private static StoredOffset noted(StoredOffset stored, TopicMark topic, long now) {

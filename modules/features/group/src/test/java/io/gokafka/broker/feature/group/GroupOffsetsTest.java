@@ -52,6 +52,31 @@ final class GroupOffsetsTest {
     }
 
     @Test
+    void aCopiedOffsetBecomesTheGroupsOwnOnlyWhenItsOwnTopicIsPromoted() {
+        MapTopics behind = world.metadata.copy();
+        world.metadata.delete("t");
+        world.metadata.create("t", 2);
+        world.metadata.copies.add("t");
+        OffsetImport copied = new OffsetImport(Map.of(ZERO, CommittedOffset.of(5)), Set.of());
+        result(world.coordinator().importOffsets(GroupWorld.GROUP, copied, () -> {}));
+
+        world.failOver(behind);
+        world.pass(Duration.ofMinutes(2));
+        assertEquals(Set.of(ZERO), copiedOffsets());
+
+        world.metadata.copies.clear();
+        behind.follow(world.metadata);
+        world.pass(Duration.ofMinutes(2));
+        assertEquals(Set.of(), copiedOffsets());
+    }
+
+    private Set<TopicPartition> copiedOffsets() {
+        return result(world.coordinator().exportOffsets(GroupWorld.GROUP))
+                .offsets()
+                .copied();
+    }
+
+    @Test
     void onlyTheOffsetsThatExistAreFetched() {
         result(world.commit(NOBODY, ONE, 6));
         FetchOffsets request = new FetchOffsets(GroupWorld.GROUP, Optional.of(List.of(ZERO, ONE)));

@@ -5,6 +5,7 @@ import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.feature.group.config.GroupOverrides;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -20,6 +21,9 @@ final class MapTopics implements TopicView, GroupOverrides {
 
     /** Settings of groups, by their names. */
     final Map<String, Map<String, String>> configs = new HashMap<>();
+
+    /** The names of the topics that are copies of a link. */
+    final Set<String> copies = new HashSet<>();
 
     private long index = 1;
 
@@ -39,6 +43,8 @@ final class MapTopics implements TopicView, GroupOverrides {
         counts.clear();
         counts.putAll(other.counts);
         deletions.putAll(other.deletions);
+        copies.clear();
+        copies.addAll(other.copies);
         index = other.index;
     }
 
@@ -66,6 +72,11 @@ final class MapTopics implements TopicView, GroupOverrides {
     @Override
     public boolean isGone(TopicMark topic) {
         return topic.index() <= index && counts.keySet().stream().noneMatch(name -> id(name).equals(topic.id()));
+    }
+
+    @Override
+    public boolean isCopy(String topic) {
+        return copies.contains(topic);
     }
 
     @Override
