@@ -65,7 +65,7 @@ class ExportRightsIT {
             assertNotEquals("", schemas);
             assertFalse(schemas.contains(hidden), schemas);
         }
-        for (BrokerNode node : cluster.brokers.nodes()) { // all but one ask the metadata's leader
+        for (BrokerNode node : cluster.brokers.nodes()) { // all but one catch up with the metadata's leader
             try (RawConnection owner = logIn(cluster.raw(node), ownerName)) {
                 String positions = data(export(owner, "queues\n" + name + "-queue"));
                 assertTrue(positions.contains(name) && !positions.contains(hidden), positions);

@@ -267,8 +267,12 @@ public final class ClusterMetadata implements AutoCloseable {
     }
 
     private CompletableFuture<Long> commitIndexAfter(CompletableFuture<Boolean> change) {
-        return change.thenCompose(
-                _ -> life.machine().readConfirmed(_ -> replica().commitIndex()));
+        return change.thenCompose(_ -> confirmedIndex());
+    }
+
+    /** The index up to which the metadata is committed, by a confirmed read. Fails with {@code NOT_LEADER} unless this broker leads the metadata. */
+    public CompletableFuture<Long> confirmedIndex() {
+        return life.machine().readConfirmed(_ -> replica().commitIndex());
     }
 
     /** See {@link TopicDecisions#create}. */

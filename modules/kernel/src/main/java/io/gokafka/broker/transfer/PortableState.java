@@ -50,6 +50,11 @@ public interface PortableState<S> {
     /** A part as bytes, as far as the reader has the rights. Later versions must go on reading these bytes. For any broker. */
     byte[] export(String part, RequestContext reader) throws InterruptedException;
 
+    /** Whether {@link #export} reads this broker's image of the metadata. The broker then catches up before it answers {@link ExportState}. */
+    default boolean readsMetadata() {
+        return true;
+    }
+
     /** Where the parts are now. */
     default StateLayout layout() {
         return new StateLayout.Whole();

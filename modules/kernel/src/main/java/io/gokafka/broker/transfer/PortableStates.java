@@ -3,6 +3,7 @@ package io.gokafka.broker.transfer;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.ImportState;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.request.KernelServices;
@@ -26,23 +27,33 @@ public final class PortableStates {
     private final Map<String, PortableState<?>> byKind = new LinkedHashMap<>();
     private final List<String> leftBehind = new ArrayList<>(List.of(SETTINGS_STAY));
     private final ImportGate gate;
+    private final CurrentMetadata current;
 
     /** Has the kernel's state, and adds the handlers of the requests. */
     public PortableStates(KernelServices kernel) {
         ClusterMetadata metadata = kernel.metadata();
         gate = new ImportGate(metadata::image, () -> metadata.replica().role().term());
+        current = new CurrentMetadata(kernel.caller());
         add(new AclState(kernel.caller()));
         add(new QuotaState(kernel.caller()));
         kernel.router()
-                .addBlocking(
-                        ExportState.class,
-                        (request, reader) ->
-                                new ExportState.Result(named(request.kind()).export(request.part(), reader)));
+                .addBlocking(ExportState.class, (request, reader) -> new ExportState.Result(export(request, reader)));
         kernel.router().addBlocking(ImportState.class, (request, sender) -> {
             metadata.image().level().require(FeatureLevel.STANDBY, "imports of state");
             named(request.kind()).store(request, sender);
             return new ImportState.Result();
         });
+    }
+
+    private byte[] export(ExportState request, RequestContext reader) throws InterruptedException {
+        if (request.kind().equals(ExportState.METADATA)) {
+            return current.export(reader);
+        }
+        PortableState<?> state = named(request.kind());
+        if (state.readsMetadata() && current.canBeConfirmed()) {
+            current.await();
+        }
+        return state.export(request.part(), reader);
     }
 
     /** Adds a feature's state. Throws {@link IllegalStateException} when the kind is there already. */

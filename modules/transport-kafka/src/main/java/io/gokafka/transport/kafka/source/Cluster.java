@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -17,6 +16,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 final class Cluster {
     private final List<HostPort> bootstrap;
     private final Connections connections;
+    private final CurrentBrokers current;
 
     /** Empty when any cluster may answer. */
     private final Optional<String> clusterId;
@@ -35,6 +35,7 @@ final class Cluster {
         this.clusterId = clusterId;
         this.bootstrap = List.copyOf(bootstrap);
         this.connections = connections;
+        this.current = new CurrentBrokers(connections);
         this.preferred = bootstrap.getFirst();
     }
 
@@ -50,16 +51,18 @@ final class Cluster {
         return same;
     }
 
+    /** Any broker's view, for routes to leaders. */
     Layout layout(Collection<String> topics) {
-        return layout(Layout.request(topics));
+        return noted(
+                anyBroker(broker -> layoutOf(connections.call(broker, ReadRequest.METADATA, Layout.request(topics)))));
     }
 
+    /** The view of a broker whose metadata is current. */
     Layout wholeLayout() {
-        return layout(Layout.requestAll());
+        return noted(useCurrent(broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()))));
     }
 
-    private Layout layout(MetadataRequestData request) {
-        Layout layout = anyBroker(broker -> layoutOf(connections.call(broker, ReadRequest.METADATA, request)));
+    private Layout noted(Layout layout) {
         advertised = layout.brokers();
         return layout;
     }
@@ -88,6 +91,16 @@ final class Cluster {
 
     <T> T use(Connections.Exchange<T> exchange) {
         return anyBroker(broker -> connections.use(broker, exchange));
+    }
+
+    /** For an answer that the link copies; see {@link CurrentBrokers}. */
+    <Q extends ApiMessage, R extends ApiMessage> R callCurrent(ReadRequest<Q, R> kind, Q request) {
+        return useCurrent(broker -> broker.call(kind, request));
+    }
+
+    /** See {@link #callCurrent}. */
+    <T> T useCurrent(Connections.Exchange<T> exchange) {
+        return anyBroker(broker -> current.ask(broker, exchange));
     }
 
     private <T> T anyBroker(Function<HostPort, T> question) {

@@ -34,7 +34,7 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
 
     @Override
     public Acls acls() {
-        DescribeAclsResponseData answer = cluster.call(
+        DescribeAclsResponseData answer = cluster.callCurrent(
                 ReadRequest.DESCRIBE_ACLS,
                 new DescribeAclsRequestData()
                         .setResourceTypeFilter(org.apache.kafka.common.resource.ResourceType.ANY.code())
@@ -85,7 +85,7 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
     @Override
     public Quotas quotas() {
         DescribeClientQuotasResponseData answer =
-                cluster.call(ReadRequest.DESCRIBE_QUOTAS, new DescribeClientQuotasRequestData());
+                cluster.callCurrent(ReadRequest.DESCRIBE_QUOTAS, new DescribeClientQuotasRequestData());
         SourceErrors.check(answer.errorCode(), CLUSTER, "DescribeConfigs");
         return quotas(answer);
     }

@@ -140,7 +140,7 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
 
     @Override
     public List<String> configured() {
-        return cluster.use(broker -> {
+        return cluster.useCurrent(broker -> {
             if (!broker.serves(ReadRequest.LIST_CONFIG_RESOURCES)) {
                 return List.of();
             }
@@ -169,7 +169,7 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
                                 .setResourceName(group)
                                 .setConfigurationKeys(null)));
         Map<String, Outcome<Map<String, String>>> answers = new HashMap<>();
-        cluster.call(ReadRequest.DESCRIBE_CONFIGS, request)
+        cluster.callCurrent(ReadRequest.DESCRIBE_CONFIGS, request)
                 .results()
                 .forEach(result -> answers.put(result.resourceName(), Outcomes.of(() -> ownSettings(result))));
         return Outcomes.each(groups, group -> Outcomes.valueOf(answers, group));

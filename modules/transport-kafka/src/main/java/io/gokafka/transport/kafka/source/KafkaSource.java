@@ -2,16 +2,13 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.ExportState;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceAccess;
-import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceGroups;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceReader;
 import io.gokafka.api.source.SourceTopics;
-import io.gokafka.transport.kafka.api.OwnTags;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -20,9 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.Errors;
 
 /** A Kafka cluster as a source, and its logs. */
 final class KafkaSource implements Source, SourceLogs {
@@ -56,22 +50,7 @@ final class KafkaSource implements Source, SourceLogs {
 
     @Override
     public Optional<byte[]> export(String kind, String part) {
-        DescribeClusterRequestData request = new DescribeClusterRequestData();
-        OwnTags.wantState(request, new ExportState(kind, part));
-        return cluster.use(broker -> broker.serves(ReadRequest.DESCRIBE_CLUSTER)
-                ? exported(broker.call(ReadRequest.DESCRIBE_CLUSTER, request))
-                : Optional.empty());
-    }
-
-    private static Optional<byte[]> exported(DescribeClusterResponseData answer) {
-        Errors error = Errors.forCode(answer.errorCode());
-        String why = "the source answers: " + Objects.requireNonNullElse(answer.errorMessage(), error.name());
-        return switch (error) {
-            case NONE, UNSUPPORTED_VERSION -> OwnTags.state(answer);
-            case GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
-                throw new SourceException.Refused(SourceException.Reason.RIGHTS, why);
-            default -> throw new SourceException.NoAnswer(why);
-        };
+        return cluster.use(broker -> StateExports.read(broker, kind, part));
     }
 
     @Override

@@ -65,7 +65,7 @@ record KafkaTopics(Cluster cluster) implements SourceTopics {
                             .setResourceName(name)
                             .setConfigurationKeys(null)));
             for (DescribeConfigsResult result :
-                    cluster.call(ReadRequest.DESCRIBE_CONFIGS, request).results()) {
+                    cluster.callCurrent(ReadRequest.DESCRIBE_CONFIGS, request).results()) {
                 answers.put(result.resourceName(), Outcomes.of(() -> settings(result)));
             }
         }

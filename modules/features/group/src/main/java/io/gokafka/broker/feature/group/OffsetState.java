@@ -86,6 +86,12 @@ final class OffsetState implements PortableState<GroupOffsets> {
         return out.toBytes();
     }
 
+    /** The group's coordinator answers, and names each offset's topic. */
+    @Override
+    public boolean readsMetadata() {
+        return false;
+    }
+
     @Override
     public StateLayout layout() {
         return new StateLayout.Positions(coordinators.topic());
@@ -132,7 +138,9 @@ final class OffsetState implements PortableState<GroupOffsets> {
     @Override
     public ImportReport importFrom(String group, GroupOffsets there, ImportTerms terms) throws InterruptedException {
         boolean hasMarks = cluster.image().level().includes(FeatureLevel.STANDBY);
-        GroupOffsets here = hasMarks ? stored(group).ofTopicsIn(cluster.image()) : unmarked.read(group);
+        GroupOffsets here = hasMarks
+                ? stored(group).ofTopicsIn(cluster.image())
+                : unmarked.read(group, terms.topicIds(there.offsets().keySet()));
         OffsetImport wanted = OffsetImport.towards(there, here, terms);
         OffsetImport changes = wanted.allowedBy(here);
         List<Finding> findings = new ArrayList<>(ahead(group, there, here, wanted));

@@ -1,18 +1,24 @@
 package io.gokafka.broker.feature.group;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CopyOffsets;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.ImportTerms;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -25,6 +31,7 @@ final class UnmarkedOffsets {
     /** Earlier versions let a copied offset expire. So an offset that stands still is written again after this time. */
     private static final Duration REFRESH = Duration.ofHours(1);
 
+    private static final Duration COORDINATOR_WAIT = Duration.ofSeconds(30);
     private static final int MAX_GROUPS = 100_000;
 
     private final ClusterCaller cluster;
@@ -36,9 +43,12 @@ final class UnmarkedOffsets {
         this.clock = clock;
     }
 
-    GroupOffsets read(String group) throws InterruptedException {
-        Map<TopicPartition, CommittedOffset> offsets = cluster.askCoordinator(
-                        group, new FetchOffsets(group, Optional.empty()))
+    /** The group's offsets here. Fails while the coordinator does not know one of some topics. */
+    GroupOffsets read(String group, List<UUID> topics) throws InterruptedException {
+        BrokerId coordinator = cluster.coordinatorOf(group, COORDINATOR_WAIT);
+        requireKnown(topics, coordinator);
+        Map<TopicPartition, CommittedOffset> offsets = cluster.ask(
+                        coordinator, new FetchOffsets(group, Optional.empty()))
                 .offsets();
         Set<TopicPartition> copied = new HashSet<>();
         written.getOrDefault(group, Map.of()).forEach((partition, offset) -> {
@@ -51,6 +61,16 @@ final class UnmarkedOffsets {
             }
         });
         return new GroupOffsets(offsets, copied);
+    }
+
+    /** A coordinator that is behind in the metadata tells the offsets of a deleted topic under the name of the new topic. */
+    private void requireKnown(List<UUID> topics, BrokerId coordinator) throws InterruptedException {
+        if (cluster.ask(coordinator, new Metadata(List.of(), false, false, topics))
+                        .topics()
+                        .size()
+                < topics.size()) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "broker " + coordinator + " is behind in the metadata");
+        }
     }
 
     void write(String group, Map<TopicPartition, CommittedOffset> offsets, ImportTerms terms)

@@ -60,6 +60,12 @@ final class RegistryState implements PortableState<RegistryContent> {
         return export.export(part, reader);
     }
 
+    /** The registry's leader answers. */
+    @Override
+    public boolean readsMetadata() {
+        return false;
+    }
+
     @Override
     public RegistryContent read(String part, Exported exported) throws InterruptedException {
         return RegistryExport.read(exported, RegistryContent.maxCharacters());

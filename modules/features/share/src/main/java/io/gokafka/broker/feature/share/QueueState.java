@@ -20,14 +20,12 @@ import io.gokafka.broker.feature.contract.QueuePositions.Position;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.security.access.Asker;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportGate;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
 import io.gokafka.broker.transfer.StateLayout;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +56,6 @@ record QueueState(
     /** One import is one batch of the states' log. */
     private static final int BYTES_AT_ONCE = 256 << 10;
 
-    private static final Duration EXPORT_TIMEOUT = Duration.ofSeconds(10);
     private static final Position DELETED = new Position(-1, List.of());
 
     @Override
@@ -75,26 +72,9 @@ record QueueState(
     public byte[] export(String group, RequestContext reader) throws InterruptedException {
         Asker who = cluster.asker(reader, ExportState.class).needs(Right.group(Operation.DESCRIBE, group));
         Map<TopicPartition, Position> positions =
-                read(new ByteReader(exportOnLeader(group, reader).data()));
+                positions(RecoveredShares.rewound(List.copyOf(stored(group).values()), cluster.kernel()));
         positions.keySet().removeIf(partition -> !who.sees(partition.topic()));
         return write(new ByteWriter(), positions);
-    }
-
-    /** A broker that is behind in the metadata would leave out the positions in new topics, and a link would then delete its copies of them. */
-    private ExportState.Result exportOnLeader(String group, RequestContext reader) throws InterruptedException {
-        if (!cluster.image().level().includes(FeatureLevel.STANDBY)) {
-            return exportHere(group); // the metadata's leader may be of an earlier version
-        }
-        return cluster.onLeader(new ExportState(kind(), group), reader, EXPORT_TIMEOUT, _ -> {
-            var _ = cluster.confirmedImage();
-            return exportHere(group);
-        });
-    }
-
-    private ExportState.Result exportHere(String group) throws InterruptedException {
-        List<ShareState> states =
-                RecoveredShares.rewound(List.copyOf(stored(group).values()), cluster.kernel());
-        return new ExportState.Result(write(new ByteWriter(), positions(states)));
     }
 
     @Override

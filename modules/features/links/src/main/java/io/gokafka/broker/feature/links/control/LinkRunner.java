@@ -70,15 +70,7 @@ final class LinkRunner implements AutoCloseable {
             public List<Finding> copy(LinkSet now, Source open, List<Copy> copies, ImportRound.Mode mode)
                     throws InterruptedException {
                 ImportRound round = new ImportRound(parts, now, StateCopier.targets(open, copies), mode);
-                // A source's broker that is behind in the metadata does not list a new topic.
-                copies.stream()
-                        .map(Copy::name)
-                        .filter(name -> !round.copies().containsKey(name))
-                        .forEach(name -> round.add(Finding.of(
-                                Finding.Kind.FAILED,
-                                ImportRound.CANNOT_COPY
-                                        + "the positions of groups in a topic that the source does not list",
-                                name)));
+                StateCopier.noteUnlisted(round, copies);
                 var _ = state.copy(round, open);
                 schemas.sync(now, mode).findings().forEach(round::add);
                 return round.findings();

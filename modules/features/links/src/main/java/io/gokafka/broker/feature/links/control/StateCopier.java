@@ -80,6 +80,17 @@ final class StateCopier {
         return targets;
     }
 
+    /** Names the copies that {@link #targets} has left out. A promotion must not pass over their groups. */
+    static void noteUnlisted(ImportRound round, List<Copy> copies) {
+        copies.stream()
+                .map(Copy::name)
+                .filter(name -> !round.copies().containsKey(name))
+                .forEach(name -> round.add(Finding.of(
+                        Finding.Kind.FAILED,
+                        ImportRound.CANNOT_COPY + "the positions of groups in a topic that the source does not list",
+                        name)));
+    }
+
     /** Returns whether the positions of all groups were copied. The round has the findings. */
     boolean copy(ImportRound round, Source source) throws InterruptedException {
         boolean hasGroups = true;

@@ -1,0 +1,113 @@
+package io.gokafka.transport.kafka.source;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceSettings;
+import io.gokafka.api.source.SourceTopics;
+import io.gokafka.cli.embedded.TestHost;
+import io.gokafka.distribution.Await;
+import io.gokafka.distribution.TestCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The link's first address is a broker that is cut off from the source's other brokers, and so has old metadata. */
+@Tag("ci")
+final class CutOffSourceTest {
+    private static final SourceSettings NO_SETTINGS = new SourceSettings(Map.of());
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void theLinkReadsFromABrokerWithCurrentMetadata() throws Exception {
+        try (Brokers brokers = new Brokers(home)) {
+            byte[] before;
+            try (Source source = brokers.source()) {
+                Await.until(
+                        "the new cluster has raised its feature level", TestCluster.PATIENCE, () -> confirms(source));
+                before = source.export("quotas", "").orElseThrow();
+            }
+            brokers.changeBehindTheFirstBroker();
+
+            try (Source source = brokers.source()) {
+                assertNotEquals(before.length, source.export("quotas", "").orElseThrow().length);
+            }
+            try (Source source = brokers.source()) {
+                assertEquals(
+                        List.of("new"),
+                        source.topics().list().stream()
+                                .map(SourceTopics.Topic::name)
+                                .toList());
+            }
+            try (Source source = brokers.source()) {
+                assertEquals(1, source.access().quotas().quotas().size());
+            }
+
+            // The way that a link takes at Kafka, whose brokers confirm nothing.
+            try (Connections connections = new Connections(ConnectionSettings.of(NO_SETTINGS))) {
+                CurrentBrokers current = new CurrentBrokers(connections);
+                assertEquals(brokers.addresses.get(1), current.unfenced(brokers.addresses.get(0)));
+                assertEquals(brokers.addresses.get(2), current.unfenced(brokers.addresses.get(2)));
+            }
+        }
+    }
+
+    private static boolean confirms(Source source) {
+        return source.export(ExportState.METADATA, "").isPresent();
+    }
+
+    /** Three brokers in this JVM. */
+    private static final class Brokers implements AutoCloseable {
+        private final TestHost host;
+        private final String id;
+        private final List<HostPort> addresses;
+
+        Brokers(Path home) {
+            host = new TestHost(home);
+            List<String> started = call("start", "3");
+            id = started.getFirst();
+            addresses =
+                    Stream.of(2, 4, 6).map(started::get).map(HostPort::parse).toList();
+        }
+
+        Source source() {
+            return new KafkaSourceProvider().open(addresses, NO_SETTINGS);
+        }
+
+        void changeBehindTheFirstBroker() throws Exception {
+            call("cut-off", id, "1");
+            try (Admin admin =
+                    Admin.create(Map.of("bootstrap.servers", addresses.get(1).toString()))) {
+                ClientQuotaEntity client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "slow"));
+                var limit = List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1e6));
+                admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, limit)))
+                        .all()
+                        .get();
+            }
+            call("create-topic", id, "new", "1");
+        }
+
+        private List<String> call(String... command) {
+            List<String> answer = host.apply(List.of(command));
+            assertEquals("ok", answer.getFirst(), answer::toString);
+            return answer.subList(1, answer.size());
+        }
+
+        @Override
+        public void close() {
+            call("close", id);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.gokafka.broker.transfer;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.codec.ByteReader;
+import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+
+/**
+ * Lets this broker catch up with the metadata before another cluster reads from this broker. That cluster would otherwise copy a revoked ACL, or
+ * miss a new partition. Safe for use by several threads; blocks.
+ */
+record CurrentMetadata(ClusterCaller cluster) {
+    /** For a leader, and again for the leader's entries. A link that is refused has time to ask another broker. */
+    private static final Duration WAIT = Duration.ofSeconds(3);
+
+    /** Below this level, the metadata's leader may be of a version that does not know the question. */
+    boolean canBeConfirmed() {
+        return cluster.image().level().includes(FeatureLevel.STANDBY);
+    }
+
+    /** Answers the kind {@link ExportState#METADATA}. Another broker gets the committed index, and a client gets no data. */
+    byte[] export(RequestContext reader) throws InterruptedException {
+        if (cluster.kernel().leader().isBroker(reader)) {
+            return new ByteWriter().number(confirmedHere()).toBytes();
+        }
+        cluster.image().level().require(FeatureLevel.STANDBY, "confirmed exports");
+        await();
+        return new byte[0];
+    }
+
+    /** Returns when the image has all that was committed before the call. Throws {@link RequestException} otherwise. */
+    void await() throws InterruptedException {
+        long index = ClusterCaller.retry(WAIT, WAIT.dividedBy(30), ClusterCaller.NOT_DONE, _ -> confirmedByLeader());
+        ClusterMetadata metadata = cluster.kernel().metadata();
+        if (!metadata.await(_ -> metadata.latest().index() >= index, WAIT)) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, "broker " + cluster.kernel().self() + " is behind in the metadata");
+        }
+    }
+
+    private long confirmedByLeader() throws InterruptedException {
+        BrokerId leader = cluster.kernel()
+                .metadata()
+                .leader()
+                .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, "the metadata has no leader"));
+        return leader.equals(cluster.kernel().self())
+                ? confirmedHere()
+                : new ByteReader(cluster.ask(leader, new ExportState(ExportState.METADATA, PortableState.WHOLE))
+                                .data())
+                        .number();
+    }
+
+    private long confirmedHere() throws InterruptedException {
+        return cluster.await(cluster.kernel().metadata().confirmedIndex(), WAIT);
+    }
+}

@@ -1,0 +1,34 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.request.ExportState;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.transport.kafka.api.OwnTags;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Sends {@link ExportState} to a broker of the source, within Kafka's protocol. */
+final class StateExports {
+    private StateExports() {}
+
+    /** Empty when the broker is no gokafka, or does not export the kind. Throws {@link SourceException} for other errors. */
+    static Optional<byte[]> read(BrokerConnection broker, String kind, String part) throws IOException {
+        if (!broker.serves(ReadRequest.DESCRIBE_CLUSTER)) {
+            return Optional.empty();
+        }
+        DescribeClusterRequestData request = new DescribeClusterRequestData();
+        OwnTags.wantState(request, new ExportState(kind, part));
+        DescribeClusterResponseData answer = broker.call(ReadRequest.DESCRIBE_CLUSTER, request);
+        Errors error = Errors.forCode(answer.errorCode());
+        String why = "the source answers: " + Objects.requireNonNullElse(answer.errorMessage(), error.name());
+        return switch (error) {
+            case NONE, UNSUPPORTED_VERSION -> OwnTags.state(answer);
+            case GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
+                throw new SourceException.Refused(SourceException.Reason.RIGHTS, why);
+            default -> throw new SourceException.NoAnswer(why);
+        };
+    }
+}
