@@ -2,10 +2,13 @@ package io.gokafka.transport.kafka.source;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceSettings;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.cli.embedded.TestHost;
@@ -55,11 +58,23 @@ final class CutOffSourceTest {
                 assertEquals(1, source.access().quotas().quotas().size());
             }
 
+            try (Source source = brokers.source()) {
+                TopicPartition partition = new TopicPartition("new", 0);
+                assertEquals(
+                        0,
+                        Outcomes.valueOf(source.logs().bounds(List.of(partition)), partition)
+                                .end());
+            }
+
             // The way that a link takes at Kafka, whose brokers confirm nothing.
             try (Connections connections = new Connections(ConnectionSettings.of(NO_SETTINGS))) {
                 CurrentBrokers current = new CurrentBrokers(connections);
                 assertEquals(brokers.addresses.get(1), current.unfenced(brokers.addresses.get(0)));
                 assertEquals(brokers.addresses.get(2), current.unfenced(brokers.addresses.get(2)));
+
+                brokers.kill("2");
+                brokers.kill("3");
+                assertThrows(SourceException.NoAnswer.class, () -> current.unfenced(brokers.addresses.get(0)));
             }
         }
     }
@@ -97,6 +112,10 @@ final class CutOffSourceTest {
                         .get();
             }
             call("create-topic", id, "new", "1");
+        }
+
+        void kill(String broker) {
+            call("kill", id, broker);
         }
 
         private List<String> call(String... command) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -51,15 +52,23 @@ final class Cluster {
         return same;
     }
 
-    /** Any broker's view, for routes to leaders. */
+    /** The view of a broker whose metadata is current. A broker that is cut off would name itself as a leader, and tell old ends. */
     Layout layout(Collection<String> topics) {
-        return noted(
-                anyBroker(broker -> layoutOf(connections.call(broker, ReadRequest.METADATA, Layout.request(topics)))));
+        return layout(Layout.request(topics));
     }
 
-    /** The view of a broker whose metadata is current. */
+    /** See {@link #layout}. */
     Layout wholeLayout() {
-        return noted(useCurrent(broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()))));
+        return layout(Layout.requestAll());
+    }
+
+    private Layout layout(MetadataRequestData request) {
+        return noted(useCurrent(broker -> layoutOf(broker.call(ReadRequest.METADATA, request))));
+    }
+
+    /** Any broker's view, which may be old. So records are read also while the source's metadata has no leader. */
+    Layout anyLayout(Collection<String> topics) {
+        return noted(use(broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.request(topics)))));
     }
 
     private Layout noted(Layout layout) {

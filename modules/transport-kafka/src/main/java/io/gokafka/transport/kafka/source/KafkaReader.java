@@ -131,7 +131,7 @@ final class KafkaReader implements SourceReader {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return cluster.layout(partitions.stream().map(TopicPartition::topic).toList());
+        return cluster.anyLayout(partitions.stream().map(TopicPartition::topic).toList());
     }
 
     /** A partition that has a route keeps it unless the new one is newer. Its next fetch tells when the route is wrong. */

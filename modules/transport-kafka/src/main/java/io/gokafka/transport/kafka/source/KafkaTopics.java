@@ -29,7 +29,7 @@ record KafkaTopics(Cluster cluster) implements SourceTopics {
 
     @Override
     public String clusterId() {
-        return cluster.layout(List.of()).clusterId();
+        return cluster.anyLayout(List.of()).clusterId();
     }
 
     @Override
