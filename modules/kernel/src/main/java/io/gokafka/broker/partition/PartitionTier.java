@@ -167,6 +167,13 @@ public final class PartitionTier {
         return deletion.localStart(config, reader.end(Isolation.READ_UNCOMMITTED), uploaded);
     }
 
+    /** As {@link #localStartBy}; but while a voter's disk is full, all uploaded records that are due may leave the disks. */
+    public long wantedLocalStart(TopicConfig config, long uploaded) {
+        return replica.hasFullVoter()
+                ? Math.min(uploaded, reader.end(Isolation.READ_UNCOMMITTED))
+                : localStartBy(config, uploaded);
+    }
+
     /**
      * Whether a voter's disk is full, and all uploaded records may leave the disks for that voter. A full follower cannot append the entries that
      * free its disk. The follower gets a snapshot instead, once the leader has freed the follower's last record.

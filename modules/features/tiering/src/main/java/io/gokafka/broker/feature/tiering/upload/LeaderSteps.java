@@ -98,7 +98,7 @@ final class LeaderSteps {
     }
 
     private long wantedLocalStart(TierList list) {
-        return tier.freesAllUploaded() ? list.end() : tier.localStartBy(partition.config(), list.end());
+        return tier.wantedLocalStart(partition.config(), list.end());
     }
 
     private void noteDue(boolean isDue) {
