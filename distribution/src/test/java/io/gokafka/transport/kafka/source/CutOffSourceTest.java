@@ -68,13 +68,15 @@ final class CutOffSourceTest {
 
             // The way that a link takes at Kafka, whose brokers confirm nothing.
             try (Connections connections = new Connections(ConnectionSettings.of(NO_SETTINGS))) {
-                CurrentBrokers current = new CurrentBrokers(connections);
-                assertEquals(brokers.addresses.get(1), current.unfenced(brokers.addresses.get(0)));
-                assertEquals(brokers.addresses.get(2), current.unfenced(brokers.addresses.get(2)));
+                UnfencedBrokers unfenced = new UnfencedBrokers(connections);
+                assertEquals(brokers.addresses.get(1), unfenced.find(brokers.addresses.get(0)));
+                assertEquals(brokers.addresses.get(2), unfenced.find(brokers.addresses.get(2)));
 
                 brokers.kill("2");
                 brokers.kill("3");
-                assertThrows(SourceException.NoAnswer.class, () -> current.unfenced(brokers.addresses.get(0)));
+                assertThrows(
+                        SourceException.NoAnswer.class,
+                        () -> new UnfencedBrokers(connections).find(brokers.addresses.get(0)));
             }
         }
     }

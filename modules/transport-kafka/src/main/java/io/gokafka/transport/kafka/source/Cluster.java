@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 final class Cluster {
     private final List<HostPort> bootstrap;
     private final Connections connections;
-    private final CurrentBrokers current;
+    private final UnfencedBrokers unfenced;
 
     /** Empty when any cluster may answer. */
     private final Optional<String> clusterId;
@@ -36,7 +36,7 @@ final class Cluster {
         this.clusterId = clusterId;
         this.bootstrap = List.copyOf(bootstrap);
         this.connections = connections;
-        this.current = new CurrentBrokers(connections);
+        this.unfenced = new UnfencedBrokers(connections);
         this.preferred = bootstrap.getFirst();
     }
 
@@ -102,14 +102,27 @@ final class Cluster {
         return anyBroker(broker -> connections.use(broker, exchange));
     }
 
-    /** For an answer that the link copies; see {@link CurrentBrokers}. */
+    /** Asks a broker whose metadata is current. A broker that is cut off still tells revoked ACLs, and lacks new topics and partitions. */
     <Q extends ApiMessage, R extends ApiMessage> R callCurrent(ReadRequest<Q, R> kind, Q request) {
         return useCurrent(broker -> broker.call(kind, request));
     }
 
     /** See {@link #callCurrent}. */
     <T> T useCurrent(Connections.Exchange<T> exchange) {
-        return anyBroker(broker -> current.ask(broker, exchange));
+        return anyBroker(first -> connections
+                .use(
+                        first,
+                        broker -> StateExports.confirmsMetadata(broker)
+                                ? Optional.of(exchange.run(broker))
+                                : Optional.<T>empty())
+                .orElseGet(() -> connections.use(preferUnfenced(first), exchange)));
+    }
+
+    /** Later calls and new readers then begin with that broker too. */
+    private HostPort preferUnfenced(HostPort first) {
+        HostPort found = unfenced.find(first);
+        preferred = found;
+        return found;
     }
 
     private <T> T anyBroker(Function<HostPort, T> question) {

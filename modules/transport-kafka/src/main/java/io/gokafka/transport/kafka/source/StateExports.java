@@ -14,6 +14,15 @@ import org.apache.kafka.common.protocol.Errors;
 final class StateExports {
     private StateExports() {}
 
+    /** Whether the broker confirms that its metadata is current. Only gokafka can, and throws {@link SourceException} when it is behind. */
+    static boolean confirmsMetadata(BrokerConnection broker) throws IOException {
+        try {
+            return read(broker, ExportState.METADATA, "").isPresent();
+        } catch (SourceException.Refused _) {
+            return false; // gokafka asks for no right here, so the source is another product
+        }
+    }
+
     /** Empty when the broker is no gokafka, or does not export the kind. Throws {@link SourceException} for other errors. */
     static Optional<byte[]> read(BrokerConnection broker, String kind, String part) throws IOException {
         if (!broker.serves(ReadRequest.DESCRIBE_CLUSTER)) {

@@ -57,7 +57,7 @@ record StoredShareState(Cluster cluster, String group) {
         var request = new FindCoordinatorRequestData()
                 .setKeyType(CoordinatorType.SHARE.id())
                 .setCoordinatorKeys(List.of(key));
-        var found = cluster.callCurrent(ReadRequest.FIND_SHARE_COORDINATOR, request).coordinators().stream()
+        var found = cluster.call(ReadRequest.FIND_SHARE_COORDINATOR, request).coordinators().stream()
                 .findFirst()
                 .orElseThrow(() -> SourceErrors.leftOut(SourceErrors.group(group)));
         check(found.errorCode());

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +56,20 @@ final class CopyVerifier {
         if (!turn.tryAcquire(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
             throw new RequestException(ErrorCode.OVERLOADED, "this broker verifies other partitions; try again");
         }
-        try (Source source = services.sources().apply(link);
-                SourceReader reader = source.logs().openReader(link.clusterId())) {
-            return new Step(partition, reader, sourceTopic, fromOffset).run();
+        try (Source source = services.sources().apply(link)) {
+            Supplier<CopyComparison> step = () -> {
+                try (SourceReader reader = source.logs().openReader(link.clusterId())) {
+                    return new Step(partition, reader, sourceTopic, fromOffset).run();
+                }
+            };
+            CopyComparison result = step.get();
+            if (result.difference().isEmpty()) {
+                return result;
+            }
+            // The reader may have met a former leader. After a question for the bounds, the source knows a broker with
+            // current metadata.
+            var _ = source.logs().bounds(List.of(partition.name()));
+            return step.get();
         } catch (SourceException | ConfigException e) {
             throw new RequestException(
                     ErrorCode.UNAVAILABLE, partition.name() + " cannot be read at the source: " + e.getMessage());

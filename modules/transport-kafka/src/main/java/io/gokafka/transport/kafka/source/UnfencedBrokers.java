@@ -1,0 +1,83 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.SourceException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds a broker that is not fenced, at a source whose brokers cannot confirm their metadata. A broker that is cut off from its controller goes on
+ * with its old view, but the other brokers stop naming that broker.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class UnfencedBrokers {
+    private static final Duration SLOW = Duration.ofSeconds(1);
+
+    /** So long a broker is not asked after a slow failure, because each question to that broker may take a whole timeout. */
+    private static final Duration AFTER_SLOW_FAILURE = Duration.ofMinutes(1);
+
+    private final Connections connections;
+    private final Map<HostPort, Long> slowSince = new ConcurrentHashMap<>();
+
+    UnfencedBrokers(Connections connections) {
+        this.connections = connections;
+    }
+
+    /**
+     * A broker that all answering brokers name; the first broker if possible. Throws {@link SourceException} unless most of the brokers that the
+     * first broker names answer, because the link may be cut off together with the first broker.
+     */
+    HostPort find(HostPort first) {
+        List<HostPort> named = namedBy(first);
+        slowSince.values().removeIf(since -> System.nanoTime() - since > AFTER_SLOW_FAILURE.toNanos());
+        List<HostPort> answering = new ArrayList<>();
+        List<HostPort> namedByAll = new ArrayList<>(named);
+        List<SourceException> failures = new ArrayList<>();
+        Outcomes.inParallel(
+                        named.stream()
+                                .filter(broker -> !slowSince.containsKey(broker))
+                                .toList(),
+                        broker -> broker.equals(first) ? named : namedByOther(broker))
+                .forEach((broker, answer) -> {
+                    switch (answer) {
+                        case Outcome.Answered<List<HostPort>>(var view) -> {
+                            answering.add(broker);
+                            namedByAll.retainAll(view);
+                        }
+                        case Outcome.Failed<List<HostPort>>(var failure) -> failures.add(failure);
+                    }
+                });
+        if (2 * answering.size() <= named.size()) {
+            slowSince.clear();
+            throw failures.isEmpty()
+                    ? new SourceException.NoAnswer("most of the source's brokers do not answer")
+                    : failures.getFirst();
+        }
+        namedByAll.retainAll(answering);
+        if (namedByAll.isEmpty()) {
+            throw new SourceException.NoAnswer("the source's brokers disagree on which brokers are up");
+        }
+        return namedByAll.contains(first) ? first : namedByAll.getFirst();
+    }
+
+    private List<HostPort> namedByOther(HostPort broker) {
+        long start = System.nanoTime();
+        try {
+            return namedBy(broker);
+        } catch (SourceException e) {
+            if (System.nanoTime() - start > SLOW.toNanos()) {
+                slowSince.put(broker, System.nanoTime());
+            }
+            throw e;
+        }
+    }
+
+    private List<HostPort> namedBy(HostPort broker) {
+        return new Layout(connections.call(broker, ReadRequest.METADATA, Layout.request(List.of()))).brokers();
+    }
+}
