@@ -1,5 +1,6 @@
 package io.gokafka.distribution;
 
+import com.google.gson.JsonParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -111,13 +112,17 @@ class RegistryKillIT {
             String body = "{\"schema\":\"" + schema.replace("\"", "\\\"") + "\"}";
             send(number, "/subjects/" + subject + "/versions", Optional.of(body))
                     .ifPresent(answer -> {
-                        int id = Integer.parseInt(answer.replaceAll("\\D", ""));
+                        int id = idIn(answer);
                         assertEquals(schema, meanings.computeIfAbsent(id, _ -> schema), "the meaning of id " + id);
                         answers.add(new Answer(subject, id));
                         send(number + 1, "/schemas/ids/" + id + "/schema", Optional.empty())
                                 .ifPresent(read -> assertEquals(schema, read));
                     });
         }
+    }
+
+    private static int idIn(String answer) {
+        return JsonParser.parseString(answer).getAsJsonObject().get("id").getAsInt();
     }
 
     /** Empty when the broker is down or says "try again". Any other refusal fails the test. */
