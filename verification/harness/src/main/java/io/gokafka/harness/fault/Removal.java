@@ -47,15 +47,19 @@ final class Removal {
     private boolean remove(Node node) {
         try {
             world.scout().client().brokers().remove(new BrokerId(node.id()));
-            node.removed();
-            refusals.remove(node);
-            return true;
         } catch (RequestException e) {
-            refusals.merge(node, e.code() == ErrorCode.INVALID_REQUEST ? PATIENCE : 1, Integer::sum);
+            // The cluster completes a removal whose request has timed out, and then does not know the broker.
+            if (e.code() != ErrorCode.UNKNOWN_BROKER) {
+                refusals.merge(node, e.code() == ErrorCode.INVALID_REQUEST ? PATIENCE : 1, Integer::sum);
+                return false;
+            }
         } catch (OperationTimeoutException e) {
             refusals.merge(node, 1, Integer::sum);
+            return false;
         }
-        return false;
+        node.removed();
+        refusals.remove(node);
+        return true;
     }
 
     /** The answer says so, or there were many. */
