@@ -1,9 +1,9 @@
 package io.gokafka.distribution;
 
-import com.google.gson.JsonParser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
 import io.gokafka.api.request.ListSchemas;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
