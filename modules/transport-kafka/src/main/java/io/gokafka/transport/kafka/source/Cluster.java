@@ -18,6 +18,7 @@ final class Cluster {
     private final List<HostPort> bootstrap;
     private final Connections connections;
     private final UnfencedBrokers unfenced;
+    private final ControllerContact contact = new ControllerContact();
 
     /** Empty when any cluster may answer. */
     private final Optional<String> clusterId;
@@ -115,14 +116,17 @@ final class Cluster {
                         broker -> StateExports.confirmsMetadata(broker)
                                 ? Optional.of(exchange.run(broker))
                                 : Optional.<T>empty())
-                .orElseGet(() -> connections.use(preferUnfenced(first), exchange)));
+                .orElseGet(() -> useUnfenced(first, exchange)));
     }
 
-    /** Later calls and new readers then begin with that broker too. */
-    private HostPort preferUnfenced(HostPort first) {
+    /** For a source whose brokers cannot confirm their metadata. Later calls and new readers begin with the broker that has answered. */
+    private <T> T useUnfenced(HostPort first, Connections.Exchange<T> exchange) {
         HostPort found = unfenced.find(first);
         preferred = found;
-        return found;
+        return connections.use(found, broker -> {
+            contact.check(broker);
+            return exchange.run(broker);
+        });
     }
 
     private <T> T anyBroker(Function<HostPort, T> question) {

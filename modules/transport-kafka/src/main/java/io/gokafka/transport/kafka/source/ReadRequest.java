@@ -13,6 +13,8 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
@@ -85,6 +87,8 @@ final class ReadRequest<Q extends ApiMessage, R extends ApiMessage> {
 
     static final ReadRequest<DescribeClusterRequestData, DescribeClusterResponseData> DESCRIBE_CLUSTER =
             new ReadRequest<>(ApiKeys.DESCRIBE_CLUSTER, 0, 0, DescribeClusterResponseData::new);
+    static final ReadRequest<DescribeQuorumRequestData, DescribeQuorumResponseData> DESCRIBE_QUORUM =
+            new ReadRequest<>(ApiKeys.DESCRIBE_QUORUM, 0, 0, DescribeQuorumResponseData::new);
     static final ReadRequest<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData>
             DESCRIBE_SHARE_OFFSETS = new ReadRequest<>(
                     ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, DescribeShareGroupOffsetsResponseData::new);

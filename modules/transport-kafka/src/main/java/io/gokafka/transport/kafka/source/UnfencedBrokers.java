@@ -33,7 +33,8 @@ final class UnfencedBrokers {
      * first broker names answer, because the link may be cut off together with the first broker.
      */
     HostPort find(HostPort first) {
-        List<HostPort> named = namedBy(first);
+        Layout own = viewOf(first);
+        List<HostPort> named = own.brokers();
         slowSince.values().removeIf(since -> System.nanoTime() - since > AFTER_SLOW_FAILURE.toNanos());
         List<HostPort> answering = new ArrayList<>();
         List<HostPort> namedByAll = new ArrayList<>(named);
@@ -42,7 +43,7 @@ final class UnfencedBrokers {
                         named.stream()
                                 .filter(broker -> !slowSince.containsKey(broker))
                                 .toList(),
-                        broker -> broker.equals(first) ? named : namedByOther(broker))
+                        broker -> broker.equals(first) ? named : namedBy(broker, own.clusterId()))
                 .forEach((broker, answer) -> {
                     switch (answer) {
                         case Outcome.Answered<List<HostPort>>(var view) -> {
@@ -54,9 +55,7 @@ final class UnfencedBrokers {
                 });
         if (2 * answering.size() <= named.size()) {
             slowSince.clear();
-            throw failures.isEmpty()
-                    ? new SourceException.NoAnswer("most of the source's brokers do not answer")
-                    : failures.getFirst();
+            throw tooFew(answering.size(), named.size(), failures);
         }
         namedByAll.retainAll(answering);
         if (namedByAll.isEmpty()) {
@@ -65,10 +64,27 @@ final class UnfencedBrokers {
         return namedByAll.contains(first) ? first : namedByAll.getFirst();
     }
 
-    private List<HostPort> namedByOther(HostPort broker) {
+    /** A refusal stays a refusal, because waiting does not mend its cause. */
+    private static SourceException tooFew(int answering, int named, List<SourceException> failures) {
+        return failures.stream()
+                .filter(SourceException.Refused.class::isInstance)
+                .findFirst()
+                .orElseGet(() -> new SourceException.NoAnswer(answering + " of the source's " + named
+                        + " brokers answer at their advertised addresses, and a link needs most of them"
+                        + (failures.isEmpty() ? "" : ": " + failures.getFirst().getMessage())));
+    }
+
+    private List<HostPort> namedBy(HostPort broker, String clusterId) {
         long start = System.nanoTime();
         try {
-            return namedBy(broker);
+            Layout view = viewOf(broker);
+            if (!view.clusterId().equals(clusterId)) {
+                throw new SourceException.Refused(
+                        SourceException.Reason.UNSUPPORTED,
+                        "the source's advertised address " + broker + " leads to the other cluster " + view.clusterId()
+                                + ": correct the source's advertised.listeners");
+            }
+            return view.brokers();
         } catch (SourceException e) {
             if (System.nanoTime() - start > SLOW.toNanos()) {
                 slowSince.put(broker, System.nanoTime());
@@ -77,7 +93,7 @@ final class UnfencedBrokers {
         }
     }
 
-    private List<HostPort> namedBy(HostPort broker) {
-        return new Layout(connections.call(broker, ReadRequest.METADATA, Layout.request(List.of()))).brokers();
+    private Layout viewOf(HostPort broker) {
+        return new Layout(connections.call(broker, ReadRequest.METADATA, Layout.request(List.of())));
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.links.copy;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.memory.MemoryBudget;
@@ -8,6 +9,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.Fetched;
+import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceLogs;
@@ -57,25 +59,34 @@ final class CopyVerifier {
             throw new RequestException(ErrorCode.OVERLOADED, "this broker verifies other partitions; try again");
         }
         try (Source source = services.sources().apply(link)) {
-            Supplier<CopyComparison> step = () -> {
+            return confirmed(source, partition.name(), () -> {
                 try (SourceReader reader = source.logs().openReader(link.clusterId())) {
                     return new Step(partition, reader, sourceTopic, fromOffset).run();
                 }
-            };
-            CopyComparison result = step.get();
-            if (result.difference().isEmpty()) {
-                return result;
-            }
-            // The reader may have met a former leader. After a question for the bounds, the source knows a broker with
-            // current metadata.
-            var _ = source.logs().bounds(List.of(partition.name()));
-            return step.get();
+            });
         } catch (SourceException | ConfigException e) {
             throw new RequestException(
                     ErrorCode.UNAVAILABLE, partition.name() + " cannot be read at the source: " + e.getMessage());
         } finally {
             turn.release();
         }
+    }
+
+    /** A step that fails or differs may have met a former leader. After a question for the bounds, the source knows a broker with current metadata. */
+    private static CopyComparison confirmed(Source source, TopicPartition partition, Supplier<CopyComparison> step) {
+        try {
+            CopyComparison result = step.get();
+            if (result.difference().isEmpty()) {
+                return result;
+            }
+        } catch (SourceException.NoAnswer _) {
+            // The second step tells the failure if it lasts.
+        }
+        if (source.logs().bounds(List.of(partition)).get(partition)
+                instanceof Outcome.Failed<SourceLogs.Bounds>(SourceException.NoAnswer silence)) {
+            throw silence;
+        }
+        return step.get();
     }
 
     private final class Step {

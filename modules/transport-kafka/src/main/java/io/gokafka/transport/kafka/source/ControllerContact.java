@@ -1,0 +1,48 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.source.SourceException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Checks that a Kafka broker reaches its controller, also before the controller has fenced the broker. With KRaft, a broker passes DescribeQuorum
+ * on to the controller.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class ControllerContact {
+    private static final Set<Errors> NO_CONTACT = Set.of(Errors.REQUEST_TIMED_OUT, Errors.NOT_LEADER_OR_FOLLOWER);
+
+    /** The source logs each refusal, so a refused question is not repeated. */
+    private volatile boolean isRefused;
+
+    /** Passes when the source has no KRaft, or when the link's user may not ask. A broker without contact stays silent, or is refused here. */
+    void check(BrokerConnection broker) throws IOException {
+        if (isRefused || !broker.serves(ReadRequest.DESCRIBE_QUORUM)) {
+            return;
+        }
+        var metadataLog = new DescribeQuorumRequestData.TopicData()
+                .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME)
+                .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()));
+        DescribeQuorumResponseData answer = broker.call(
+                ReadRequest.DESCRIBE_QUORUM, new DescribeQuorumRequestData().setTopics(List.of(metadataLog)));
+        List<Errors> errors = Stream.concat(
+                        Stream.of(answer.errorCode()),
+                        answer.topics().stream()
+                                .flatMap(topic -> topic.partitions().stream())
+                                .map(partition -> partition.errorCode()))
+                .map(Errors::forCode)
+                .toList();
+        isRefused = errors.contains(Errors.CLUSTER_AUTHORIZATION_FAILED);
+        if (errors.stream().anyMatch(NO_CONTACT::contains)) {
+            throw new SourceException.NoAnswer(
+                    "the source's broker " + broker.address() + " does not reach its controller");
+        }
+    }
+}
