@@ -123,10 +123,8 @@ final class Cluster {
     private <T> T useUnfenced(HostPort first, Connections.Exchange<T> exchange) {
         HostPort found = unfenced.find(first);
         preferred = found;
-        return connections.use(found, broker -> {
-            contact.check(broker);
-            return exchange.run(broker);
-        });
+        contact.check(found, connections);
+        return connections.use(found, exchange);
     }
 
     private <T> T anyBroker(Function<HostPort, T> question) {

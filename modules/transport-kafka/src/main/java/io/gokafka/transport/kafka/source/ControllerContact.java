@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.source;
 
+import io.gokafka.api.HostPort;
 import io.gokafka.api.source.SourceException;
 import java.io.IOException;
 import java.util.List;
@@ -22,27 +23,39 @@ final class ControllerContact {
     /** The source logs each refusal, so a refused question is not repeated. */
     private volatile boolean isRefused;
 
-    /** Passes when the source has no KRaft, or when the link's user may not ask. A broker without contact stays silent, or is refused here. */
-    void check(BrokerConnection broker) throws IOException {
-        if (isRefused || !broker.serves(ReadRequest.DESCRIBE_QUORUM)) {
+    /** Throws {@link SourceException} without contact. Passes when the source has no KRaft, or when the link's user may not ask. */
+    void check(HostPort broker, Connections connections) {
+        if (isRefused) {
             return;
+        }
+        String problem = "the source's broker " + broker + " does not get an answer from its controller";
+        List<Errors> errors;
+        try {
+            errors = connections.use(broker, ControllerContact::ask);
+        } catch (SourceException.NoAnswer e) {
+            throw new SourceException.NoAnswer(problem + ", or " + e.getMessage());
+        }
+        isRefused = errors.contains(Errors.CLUSTER_AUTHORIZATION_FAILED);
+        if (errors.stream().anyMatch(NO_CONTACT::contains)) {
+            throw new SourceException.NoAnswer(problem);
+        }
+    }
+
+    private static List<Errors> ask(BrokerConnection broker) throws IOException {
+        if (!broker.serves(ReadRequest.DESCRIBE_QUORUM)) {
+            return List.of();
         }
         var metadataLog = new DescribeQuorumRequestData.TopicData()
                 .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME)
                 .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()));
         DescribeQuorumResponseData answer = broker.call(
                 ReadRequest.DESCRIBE_QUORUM, new DescribeQuorumRequestData().setTopics(List.of(metadataLog)));
-        List<Errors> errors = Stream.concat(
+        return Stream.concat(
                         Stream.of(answer.errorCode()),
                         answer.topics().stream()
                                 .flatMap(topic -> topic.partitions().stream())
                                 .map(partition -> partition.errorCode()))
                 .map(Errors::forCode)
                 .toList();
-        isRefused = errors.contains(Errors.CLUSTER_AUTHORIZATION_FAILED);
-        if (errors.stream().anyMatch(NO_CONTACT::contains)) {
-            throw new SourceException.NoAnswer(
-                    "the source's broker " + broker.address() + " does not reach its controller");
-        }
     }
 }
