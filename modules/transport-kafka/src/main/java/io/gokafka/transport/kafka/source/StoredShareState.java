@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceGroups.FinishedJobs;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +27,12 @@ record StoredShareState(Cluster cluster, String group) {
         Layout layout =
                 cluster.layout(partitions.stream().map(TopicPartition::topic).toList());
         List<FinishedJobs> finished = new ArrayList<>();
-        partitions.forEach(partition -> finished.addAll(read(partition, layout.route(partition))));
+        partitions.forEach(partition -> finished.addAll(read(partition, layout)));
         return finished;
     }
 
-    private List<FinishedJobs> read(TopicPartition partition, Layout.Route route) {
+    private List<FinishedJobs> read(TopicPartition partition, Layout layout) {
+        Layout.Route route = layout.route(partition);
         Uuid topicId = new Uuid(
                 route.topicId().getMostSignificantBits(), route.topicId().getLeastSignificantBits());
         var wanted = new ReadShareGroupStateRequestData.PartitionData()
@@ -42,6 +44,9 @@ record StoredShareState(Cluster cluster, String group) {
                         .setTopicId(topicId)
                         .setPartitions(List.of(wanted))));
         HostPort coordinator = coordinator(group + ":" + topicId + ":" + partition.partition());
+        if (!layout.brokers().contains(coordinator)) { // a fenced broker may name itself
+            throw new SourceException.NoAnswer("the coordinators of the source's queues are changing");
+        }
         var state = cluster.connections().call(coordinator, ReadRequest.READ_SHARE_STATE, request).results().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .findFirst()
