@@ -93,6 +93,13 @@ public record ClusterCaller(KernelServices kernel) {
         return confirmed.get();
     }
 
+    /** Waits until this broker's image has the metadata's entry with this index. Throws {@code UNAVAILABLE} when the time is up. */
+    public void awaitMetadata(long index, Duration atMost) throws InterruptedException {
+        if (!kernel.metadata().await(_ -> kernel.metadata().latest().index() >= index, atMost)) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "broker " + kernel.self() + " is behind in the metadata");
+        }
+    }
+
     /** Does long work if this broker leads the metadata. Otherwise passes the request on to that leader, unless another broker has passed it on. */
     public <R extends Response> R onLeader(Request<R> request, RequestContext client, Duration atMost, Attempt<R> work)
             throws InterruptedException {

@@ -7,7 +7,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
-import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
@@ -38,11 +37,7 @@ record CurrentMetadata(ClusterCaller cluster) {
     /** Returns when the image has all that was committed before the call. Throws {@link RequestException} otherwise. */
     void await() throws InterruptedException {
         long index = ClusterCaller.retry(WAIT, WAIT.dividedBy(30), ClusterCaller.NOT_DONE, _ -> confirmedByLeader());
-        ClusterMetadata metadata = cluster.kernel().metadata();
-        if (!metadata.await(_ -> metadata.latest().index() >= index, WAIT)) {
-            throw new RequestException(
-                    ErrorCode.UNAVAILABLE, "broker " + cluster.kernel().self() + " is behind in the metadata");
-        }
+        cluster.awaitMetadata(index, WAIT);
     }
 
     private long confirmedByLeader() throws InterruptedException {

@@ -11,7 +11,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.UploadLog;
 import io.gokafka.broker.feature.backups.create.BackupParts;
 import io.gokafka.broker.feature.backups.store.Archives;
-import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.transfer.StateParts;
@@ -38,11 +37,7 @@ record BrokerRequests(BackupParts parts, BackupWorkers workers) {
 
     /** An export leaves out the positions in topics that this broker does not know yet. */
     private ExportPartition.Result export(ExportPartition request) throws InterruptedException {
-        ClusterMetadata metadata = parts.cluster().kernel().metadata();
-        if (!metadata.await(_ -> metadata.latest().index() >= request.metadataIndex(), METADATA_WAIT)) {
-            throw new RequestException(
-                    ErrorCode.UNAVAILABLE, "broker " + parts.cluster().kernel().self() + " is behind in the metadata");
-        }
+        parts.cluster().awaitMetadata(request.metadataIndex(), METADATA_WAIT);
         return new ExportPartition.Result(
                 StateParts.toBytes(parts.states().named(request.kind()).exportPartition(request.partition())));
     }
