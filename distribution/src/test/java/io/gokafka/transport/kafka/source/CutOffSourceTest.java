@@ -17,6 +17,7 @@ import io.gokafka.distribution.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
@@ -69,8 +70,12 @@ final class CutOffSourceTest {
             // The way that a link takes at Kafka, whose brokers confirm nothing.
             try (Connections connections = new Connections(ConnectionSettings.of(NO_SETTINGS))) {
                 UnfencedBrokers unfenced = new UnfencedBrokers(connections);
-                assertEquals(brokers.addresses.get(1), unfenced.find(brokers.addresses.get(0)));
-                assertEquals(brokers.addresses.get(2), unfenced.find(brokers.addresses.get(2)));
+                assertEquals(
+                        brokers.addresses.get(1),
+                        unfenced.find(brokers.addresses.get(0)).broker());
+                assertEquals(
+                        brokers.addresses.get(2),
+                        unfenced.find(brokers.addresses.get(2)).broker());
 
                 brokers.kill("2");
                 brokers.kill("3");
@@ -78,6 +83,39 @@ final class CutOffSourceTest {
                         SourceException.NoAnswer.class,
                         () -> new UnfencedBrokers(connections).find(brokers.addresses.get(0)));
             }
+        }
+    }
+
+    @Test
+    void followersTellThatTheLeaderOfAnOldViewIsReplaced() throws Exception {
+        try (Brokers brokers = new Brokers(home);
+                Connections connections = new Connections(ConnectionSettings.of(NO_SETTINGS))) {
+            Cluster cluster = new Cluster(brokers.addresses.subList(1, 3), connections);
+            brokers.call("create-topic", brokers.id, "orders", "1");
+            TopicPartition partition = new TopicPartition("orders", 0);
+            Supplier<Layout> view = () -> cluster.anyLayout(List.of("orders"));
+            Await.until(
+                    "the followers agree on a leader",
+                    TestCluster.PATIENCE,
+                    () -> problem(cluster, view.get(), partition).isEmpty());
+            Layout old = view.get();
+
+            int leader = brokers.addresses.indexOf(old.route(partition).leader());
+            brokers.call("cut-off", brokers.id, Integer.toString(leader + 1));
+
+            Await.until(
+                    "the old leader is not trusted",
+                    TestCluster.PATIENCE,
+                    () -> problem(cluster, old, partition).contains("is changing"));
+        }
+    }
+
+    private static String problem(Cluster cluster, Layout layout, TopicPartition partition) {
+        try {
+            new FollowersCheck(cluster, layout).checked().route(partition);
+            return "";
+        } catch (SourceException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 

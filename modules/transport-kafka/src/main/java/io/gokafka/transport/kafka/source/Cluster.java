@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apache.kafka.common.message.MetadataRequestData;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -55,16 +55,14 @@ final class Cluster {
 
     /** The view of a broker whose metadata is current. A broker that is cut off would name itself as a leader, and tell old ends. */
     Layout layout(Collection<String> topics) {
-        return layout(Layout.request(topics));
+        return noted(useCurrent(
+                broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.request(topics))),
+                unconfirmed -> new FollowersCheck(this, unconfirmed).checked()));
     }
 
-    /** See {@link #layout}. */
+    /** All topics, from a broker whose metadata is current. Only {@link #layout} checks the leaders with their followers. */
     Layout wholeLayout() {
-        return layout(Layout.requestAll());
-    }
-
-    private Layout layout(MetadataRequestData request) {
-        return noted(useCurrent(broker -> layoutOf(broker.call(ReadRequest.METADATA, request))));
+        return noted(useCurrent(broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()))));
     }
 
     /** Any broker's view, which may be old. So records are read also while the source's metadata has no leader. */
@@ -110,21 +108,30 @@ final class Cluster {
 
     /** See {@link #callCurrent}. */
     <T> T useCurrent(Connections.Exchange<T> exchange) {
+        return useCurrent(exchange, UnaryOperator.identity());
+    }
+
+    private <T> T useCurrent(Connections.Exchange<T> exchange, UnaryOperator<T> ifUnconfirmed) {
         return anyBroker(first -> connections
                 .use(
                         first,
                         broker -> StateExports.confirmsMetadata(broker)
                                 ? Optional.of(exchange.run(broker))
                                 : Optional.<T>empty())
-                .orElseGet(() -> useUnfenced(first, exchange)));
+                .orElseGet(() -> ifUnconfirmed.apply(useUnfenced(first, exchange))));
     }
 
     /** For a source whose brokers cannot confirm their metadata. Later calls and new readers begin with the broker that has answered. */
     private <T> T useUnfenced(HostPort first, Connections.Exchange<T> exchange) {
-        HostPort found = unfenced.find(first);
-        preferred = found;
-        contact.check(found, connections);
-        return connections.use(found, exchange);
+        UnfencedBrokers.Found found = unfenced.find(first);
+        preferred = found.broker();
+        try {
+            contact.check(found, connections);
+        } catch (SourceException e) {
+            unfenced.askAllAgain();
+            throw e;
+        }
+        return connections.use(found.broker(), exchange);
     }
 
     private <T> T anyBroker(Function<HostPort, T> question) {

@@ -20,14 +20,26 @@ import org.apache.kafka.common.protocol.Errors;
 final class ControllerContact {
     private static final Set<Errors> NO_CONTACT = Set.of(Errors.REQUEST_TIMED_OUT, Errors.NOT_LEADER_OR_FOLLOWER);
 
-    /** The source logs each refusal, so a refused question is not repeated. */
+    /** The source logs each refusal, so a refused question is repeated only while a broker is silent. */
     private volatile boolean isRefused;
 
-    /** Throws {@link SourceException} without contact. Passes when the source has no KRaft, or when the link's user may not ask. */
-    void check(HostPort broker, Connections connections) {
-        if (isRefused) {
+    /**
+     * Throws {@link SourceException} without contact. The controller itself refuses a user without the right, so a refusal proves the contact too.
+     * Without KRaft, all brokers must answer instead: a silent broker may be with the controller, while the link and the other brokers are cut off.
+     */
+    void check(UnfencedBrokers.Found found, Connections connections) {
+        if (isRefused && found.silent().isEmpty()) {
             return;
         }
+        if (connections.use(found.broker(), broker -> broker.serves(ReadRequest.DESCRIBE_QUORUM))) {
+            askController(found.broker(), connections);
+        } else if (!found.silent().isEmpty()) {
+            throw new SourceException.NoAnswer("the source's broker "
+                    + found.silent().getFirst() + " does not answer, and the source still lists that broker");
+        }
+    }
+
+    private void askController(HostPort broker, Connections connections) {
         String problem = "the source's broker " + broker + " does not get an answer from its controller";
         List<Errors> errors;
         try {
@@ -42,9 +54,6 @@ final class ControllerContact {
     }
 
     private static List<Errors> ask(BrokerConnection broker) throws IOException {
-        if (!broker.serves(ReadRequest.DESCRIBE_QUORUM)) {
-            return List.of();
-        }
         var metadataLog = new DescribeQuorumRequestData.TopicData()
                 .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME)
                 .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()));

@@ -4,6 +4,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.transport.kafka.api.Uuids;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,9 @@ final class Layout {
     private final Map<String, MetadataResponseTopic> topics = new TreeMap<>();
     private final Map<TopicPartition, MetadataResponsePartition> partitions = new HashMap<>();
 
+    /** Why the leaders of some partitions cannot be trusted. */
+    private final Map<TopicPartition, SourceException> doubts = new HashMap<>();
+
     Layout(MetadataResponseData answer) {
         clusterId = Objects.requireNonNullElse(answer.clusterId(), "");
         answer.brokers().forEach(broker -> brokers.put(broker.nodeId(), address(broker)));
@@ -39,6 +43,19 @@ final class Layout {
         if (brokers.isEmpty()) {
             throw new SourceException.NoAnswer("the source names no broker yet; it may be starting");
         }
+    }
+
+    private Layout(Layout same, Map<TopicPartition, SourceException> doubts) {
+        clusterId = same.clusterId;
+        brokers.putAll(same.brokers);
+        topics.putAll(same.topics);
+        partitions.putAll(same.partitions);
+        this.doubts.putAll(doubts);
+    }
+
+    /** The same view, in which {@link #route} throws the given failures for some partitions. */
+    Layout doubting(Map<TopicPartition, SourceException> doubts) {
+        return doubts.isEmpty() ? this : new Layout(this, doubts);
     }
 
     private static HostPort address(MetadataResponseData.MetadataResponseBroker broker) {
@@ -99,7 +116,23 @@ final class Layout {
         return Uuids.of(topic.topicId());
     }
 
-    /** Throws {@link SourceException} when the partition is unknown or forbidden, or has no leader. */
+    /** The partitions that each listed broker follows. */
+    Map<HostPort, List<TopicPartition>> byFollower() {
+        Map<HostPort, List<TopicPartition>> followed = new HashMap<>();
+        partitions.forEach((partition, state) -> state.replicaNodes().stream()
+                .filter(replica -> replica != state.leaderId() && brokers.containsKey(replica))
+                .forEach(replica -> followed.computeIfAbsent(brokers.get(replica), _ -> new ArrayList<>())
+                        .add(partition)));
+        return followed;
+    }
+
+    /** -1 when the partition is unknown, or when the source tells no epoch. */
+    int leaderEpoch(TopicPartition partition) {
+        MetadataResponsePartition state = partitions.get(partition);
+        return state == null ? -1 : state.leaderEpoch();
+    }
+
+    /** Throws {@link SourceException} when the partition is unknown or forbidden, or has no leader that can be trusted. */
     Route route(TopicPartition partition) {
         UUID topicId = topicId(partition.topic());
         MetadataResponsePartition state = partitions.get(partition);
@@ -109,6 +142,10 @@ final class Layout {
         HostPort leader = brokers.get(state.leaderId());
         if (leader == null) {
             throw new SourceException.NoAnswer("partition " + partition + " has no leader at the source");
+        }
+        SourceException doubt = doubts.get(partition);
+        if (doubt != null) {
+            throw doubt;
         }
         return new Route(topicId, leader, state.leaderEpoch());
     }

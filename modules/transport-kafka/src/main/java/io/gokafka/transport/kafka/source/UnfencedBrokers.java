@@ -21,6 +21,9 @@ final class UnfencedBrokers {
     /** So long a broker is not asked after a slow failure, because each question to that broker may take a whole timeout. */
     private static final Duration AFTER_SLOW_FAILURE = Duration.ofMinutes(1);
 
+    /** A broker that is not fenced, and the brokers that are named but did not answer. */
+    record Found(HostPort broker, List<HostPort> silent) {}
+
     private final Connections connections;
     private final Map<HostPort, Long> slowSince = new ConcurrentHashMap<>();
 
@@ -32,7 +35,7 @@ final class UnfencedBrokers {
      * A broker that all answering brokers name; the first broker if possible. Throws {@link SourceException} unless most of the brokers that the
      * first broker names answer, because the link may be cut off together with the first broker.
      */
-    HostPort find(HostPort first) {
+    Found find(HostPort first) {
         Layout own = viewOf(first);
         List<HostPort> named = own.brokers();
         slowSince.values().removeIf(since -> System.nanoTime() - since > AFTER_SLOW_FAILURE.toNanos());
@@ -54,14 +57,21 @@ final class UnfencedBrokers {
                     }
                 });
         if (2 * answering.size() <= named.size()) {
-            slowSince.clear();
+            askAllAgain();
             throw tooFew(answering.size(), named.size(), failures);
         }
         namedByAll.retainAll(answering);
         if (namedByAll.isEmpty()) {
             throw new SourceException.NoAnswer("the source's brokers disagree on which brokers are up");
         }
-        return namedByAll.contains(first) ? first : namedByAll.getFirst();
+        return new Found(
+                namedByAll.contains(first) ? first : namedByAll.getFirst(),
+                named.stream().filter(broker -> !answering.contains(broker)).toList());
+    }
+
+    /** Lets the next search ask the brokers that have failed slowly, too. */
+    void askAllAgain() {
+        slowSince.clear();
     }
 
     /** A refusal stays a refusal, because waiting does not mend its cause. */
