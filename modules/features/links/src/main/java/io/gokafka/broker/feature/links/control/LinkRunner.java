@@ -216,7 +216,7 @@ final class LinkRunner implements AutoCloseable {
         findings = round.findings();
         if (copying.isEmpty() || link.scope().groups().isEmpty()) {
             offsetsCopiedAt = OptionalLong.empty();
-        } else if (hasGroups) {
+        } else if (hasGroups && copying.stream().allMatch(Copy::isComplete)) {
             offsetsCopiedAt = OptionalLong.of(start);
         }
         var _ = schemas.sync(link, ImportRound.Mode.FOLLOW);

@@ -107,11 +107,16 @@ record LinkViews(LinkSet link, List<Copy> copies, LinkNotes notes, Pace.Figures 
                 new PromotionRules.Wait(
                         notes.topics().problems().getOrDefault(copy.name(), ""),
                         notes.topics().gone().contains(copy.name()));
-            case PROMOTING -> notes.waits().getOrDefault(copy.id(), PromotionRules.Wait.passing(""));
+            case PROMOTING -> notes.waits().getOrDefault(copy.id(), PromotionRules.Wait.passing(beforeFirstStep(copy)));
             case PROMOTED -> outcome(copy);
         };
         return new DescribeLinks.Topic(
                 copy.name(), state, copy.partitionCount(), note.why(), copy.partitions(), note.needsOperator());
+    }
+
+    /** A silent source can hold the first step for some timeouts. */
+    private static String beforeFirstStep(Copy copy) {
+        return copy.state() == CopyState.SEALING ? "" : "waits for an answer of the source";
     }
 
     private PromotionRules.Wait outcome(Copy copy) {

@@ -127,7 +127,8 @@ final class PromotionRules {
     }
 
     static String staleOffsets(String why) {
-        return "The groups' last offsets were not copied, so consumers and workers may repeat records (" + why + ").";
+        return "The groups' last offsets were not copied, so consumers and workers may repeat records (" + why + ")."
+                + " A group without a copied offset starts by auto.offset.reset.";
     }
 
     /**
