@@ -14,19 +14,25 @@ import io.gokafka.api.source.SourceTopics;
 import io.gokafka.cli.embedded.TestHost;
 import io.gokafka.distribution.Await;
 import io.gokafka.distribution.TestCluster;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The link's first address is a broker that is cut off from the source's other brokers, and so has old metadata. */
+/** A source with a broker that is silent, or that is cut off from the other brokers and so has old metadata. */
 @Tag("ci")
 final class CutOffSourceTest {
     private static final SourceSettings NO_SETTINGS = new SourceSettings(Map.of());
@@ -36,7 +42,7 @@ final class CutOffSourceTest {
 
     @Test
     void theLinkReadsFromABrokerWithCurrentMetadata() throws Exception {
-        try (Brokers brokers = new Brokers(home)) {
+        try (Brokers brokers = new Brokers(home, 3)) {
             byte[] before;
             try (Source source = brokers.source()) {
                 Await.until(
@@ -77,6 +83,12 @@ final class CutOffSourceTest {
                         brokers.addresses.get(2),
                         unfenced.find(brokers.addresses.get(2)).broker());
 
+                assertEquals(
+                        Set.of("new"), agreedTopics(connections, brokers.addresses.get(1), brokers.addresses.get(2)));
+                assertThrows(
+                        SourceException.NoAnswer.class,
+                        () -> agreedTopics(connections, brokers.addresses.get(0), brokers.addresses.get(1)));
+
                 brokers.kill("2");
                 brokers.kill("3");
                 assertThrows(
@@ -88,7 +100,7 @@ final class CutOffSourceTest {
 
     @Test
     void followersTellThatTheLeaderOfAnOldViewIsReplaced() throws Exception {
-        try (Brokers brokers = new Brokers(home);
+        try (Brokers brokers = new Brokers(home, 3);
                 Connections connections = new Connections(ConnectionSettings.of(NO_SETTINGS))) {
             Cluster cluster = new Cluster(brokers.addresses.subList(1, 3), connections);
             brokers.call("create-topic", brokers.id, "orders", "1");
@@ -110,9 +122,62 @@ final class CutOffSourceTest {
         }
     }
 
+    @Test
+    void aSilentFirstAddressIsPassedOver() throws Exception {
+        try (Brokers brokers = new Brokers(home, 1);
+                ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Source source = new KafkaSourceProvider()
+                        .open(
+                                List.of(new HostPort("127.0.0.1", silent.getLocalPort()), brokers.addresses.getFirst()),
+                                NO_SETTINGS)) {
+            assertNotEquals("", source.topics().clusterId());
+        }
+    }
+
+    /** Two clusters stand for a coordinator and its predecessor, where the link's user may not describe the topic of the offsets. */
+    @Test
+    void aGroupWithTwoCoordinatorsIsNotRead() throws Exception {
+        try (Brokers one = new Brokers(home.resolve("one"), 1);
+                Brokers other = new Brokers(home.resolve("other"), 1);
+                Connections connections = new Connections(ConnectionSettings.of(NO_SETTINGS))) {
+            MetadataResponseData both = new MetadataResponseData();
+            for (Brokers each : List.of(one, other)) {
+                each.commitAnOffset();
+                HostPort address = each.addresses.getFirst();
+                both.brokers()
+                        .add(new MetadataResponseData.MetadataResponseBroker()
+                                .setNodeId(both.brokers().size())
+                                .setHost(address.host())
+                                .setPort(address.port()));
+            }
+            GroupCoordinators coordinators =
+                    new GroupCoordinators(new Cluster(one.addresses, connections), new Layout(both));
+            Await.until(
+                    "both brokers list the group",
+                    TestCluster.PATIENCE,
+                    () -> failureOf(() -> coordinators.list(GroupCoordinators.CONSUMERS))
+                            .contains("both coordinate group 'billing'"));
+        }
+    }
+
+    private static Set<String> agreedTopics(Connections connections, HostPort broker, HostPort other) {
+        Connections.Exchange<Set<String>> topics =
+                each -> each.call(ReadRequest.METADATA, Layout.requestAll()).topics().stream()
+                        .filter(topic -> !topic.isInternal())
+                        .map(topic -> topic.name())
+                        .collect(Collectors.toSet());
+        return new Agreement<>(connections, "topics", topics, names -> names)
+                .among(new UnfencedBrokers.Found(broker, List.of(other), List.of()));
+    }
+
     private static String problem(Cluster cluster, Layout layout, TopicPartition partition) {
+        return failureOf(() -> new FollowersCheck(cluster, layout).checked().route(partition));
+    }
+
+    /** Empty without a failure. */
+    private static String failureOf(Supplier<?> call) {
         try {
-            new FollowersCheck(cluster, layout).checked().route(partition);
+            var _ = call.get();
             return "";
         } catch (SourceException e) {
             return String.valueOf(e.getMessage());
@@ -123,18 +188,19 @@ final class CutOffSourceTest {
         return source.export(ExportState.METADATA, "").isPresent();
     }
 
-    /** Three brokers in this JVM. */
+    /** A cluster in this JVM. */
     private static final class Brokers implements AutoCloseable {
         private final TestHost host;
         private final String id;
         private final List<HostPort> addresses;
 
-        Brokers(Path home) {
+        Brokers(Path home, int count) {
             host = new TestHost(home);
-            List<String> started = call("start", "3");
+            List<String> started = call("start", Integer.toString(count));
             id = started.getFirst();
-            addresses =
-                    Stream.of(2, 4, 6).map(started::get).map(HostPort::parse).toList();
+            addresses = IntStream.rangeClosed(1, count)
+                    .mapToObj(each -> HostPort.parse(started.get(2 * each)))
+                    .toList();
         }
 
         Source source() {
@@ -152,6 +218,15 @@ final class CutOffSourceTest {
                         .get();
             }
             call("create-topic", id, "new", "1");
+        }
+
+        void commitAnOffset() throws Exception {
+            call("create-topic", id, "orders", "1");
+            try (Admin admin = Admin.create(
+                    Map.of("bootstrap.servers", addresses.getFirst().toString()))) {
+                var offsets = Map.of(new org.apache.kafka.common.TopicPartition("orders", 0), new OffsetAndMetadata(0));
+                admin.alterConsumerGroupOffsets("billing", offsets).all().get();
+            }
         }
 
         void kill(String broker) {

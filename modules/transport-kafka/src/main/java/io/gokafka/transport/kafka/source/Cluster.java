@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -28,6 +27,8 @@ final class Cluster {
 
     /** Each failure moves this on, so a dead broker delays only one call. */
     private volatile HostPort preferred;
+
+    private volatile boolean hasConnected;
 
     Cluster(List<HostPort> bootstrap, Connections connections) {
         this(bootstrap, connections, Optional.empty());
@@ -50,19 +51,22 @@ final class Cluster {
         Cluster same = new Cluster(bootstrap, others, Optional.of(id));
         same.advertised = advertised;
         same.preferred = preferred;
+        same.hasConnected = hasConnected;
         return same;
     }
 
     /** The view of a broker whose metadata is current. A broker that is cut off would name itself as a leader, and tell old ends. */
     Layout layout(Collection<String> topics) {
+        Connections.Exchange<Layout> view =
+                broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.request(topics)));
         return noted(useCurrent(
-                broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.request(topics))),
-                unconfirmed -> new FollowersCheck(this, unconfirmed).checked()));
+                view, found -> new FollowersCheck(this, connections.use(found.broker(), view)).checked()));
     }
 
-    /** All topics, from a broker whose metadata is current. Only {@link #layout} checks the leaders with their followers. */
+    /** All topics, from a broker that is not cut off. At Kafka, that broker may be behind; {@link #layout} and {@link #agreed} notice that. */
     Layout wholeLayout() {
-        return noted(useCurrent(broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()))));
+        Connections.Exchange<Layout> view = broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()));
+        return noted(useCurrent(view, found -> connections.use(found.broker(), view)));
     }
 
     /** Any broker's view, which may be old. So records are read also while the source's metadata has no leader. */
@@ -101,28 +105,28 @@ final class Cluster {
         return anyBroker(broker -> connections.use(broker, exchange));
     }
 
-    /** Asks a broker whose metadata is current. A broker that is cut off still tells revoked ACLs, and lacks new topics and partitions. */
-    <Q extends ApiMessage, R extends ApiMessage> R callCurrent(ReadRequest<Q, R> kind, Q request) {
-        return useCurrent(broker -> broker.call(kind, request));
+    /**
+     * Asks about the current metadata. A broker that is behind still tells revoked ACLs, and lacks new topics and partitions.
+     *
+     * @param what as {@code topics}
+     * @param facts the parts of an answer in which all brokers with current metadata agree
+     */
+    <T> T agreed(String what, Connections.Exchange<T> exchange, Function<T, Set<?>> facts) {
+        return useCurrent(exchange, found -> new Agreement<>(connections, what, exchange, facts).among(found));
     }
 
-    /** See {@link #callCurrent}. */
-    <T> T useCurrent(Connections.Exchange<T> exchange) {
-        return useCurrent(exchange, UnaryOperator.identity());
-    }
-
-    private <T> T useCurrent(Connections.Exchange<T> exchange, UnaryOperator<T> ifUnconfirmed) {
+    private <T> T useCurrent(Connections.Exchange<T> exchange, Function<UnfencedBrokers.Found, T> ifUnconfirmed) {
         return anyBroker(first -> connections
                 .use(
                         first,
                         broker -> StateExports.confirmsMetadata(broker)
                                 ? Optional.of(exchange.run(broker))
                                 : Optional.<T>empty())
-                .orElseGet(() -> ifUnconfirmed.apply(useUnfenced(first, exchange))));
+                .orElseGet(() -> ifUnconfirmed.apply(findUnfenced(first))));
     }
 
-    /** For a source whose brokers cannot confirm their metadata. Later calls and new readers begin with the broker that has answered. */
-    private <T> T useUnfenced(HostPort first, Connections.Exchange<T> exchange) {
+    /** For a source whose brokers cannot confirm their metadata. Later calls and new readers begin with the broker that was found. */
+    private UnfencedBrokers.Found findUnfenced(HostPort first) {
         UnfencedBrokers.Found found = unfenced.find(first);
         preferred = found.broker();
         try {
@@ -131,10 +135,14 @@ final class Cluster {
             unfenced.askAllAgain();
             throw e;
         }
-        return connections.use(found.broker(), exchange);
+        return found;
     }
 
     private <T> T anyBroker(Function<HostPort, T> question) {
+        if (!hasConnected) {
+            preferred = FirstToConnect.among(bootstrap, connections);
+            hasConnected = true;
+        }
         List<HostPort> candidates = candidates();
         int first = Math.max(0, candidates.indexOf(preferred));
         long deadline = System.nanoTime() + connections.settings().timeout().toNanos();
@@ -147,10 +155,7 @@ final class Cluster {
                 preferred = candidates.get((first + i + 1) % candidates.size());
             }
         }
-        throw failures.stream()
-                .filter(SourceException.Refused.class::isInstance)
-                .findFirst()
-                .orElse(failures.getFirst());
+        throw SourceErrors.mostTelling(failures);
     }
 
     private List<HostPort> candidates() {

@@ -105,13 +105,23 @@ record GroupCoordinators(Cluster cluster, Layout layout) {
         Map<String, Listed> listed = new TreeMap<>();
         Outcomes.inParallel(brokers, this::groupsOf)
                 .values()
-                .forEach(groups ->
-                        groups.value().forEach(each -> listed.put(each.group().id(), each)));
+                .forEach(groups -> groups.value()
+                        .forEach(each -> listed.merge(each.group().id(), each, GroupCoordinators::listedTwice)));
         if (!before.isEmpty()
                 && !before.equals(coordinators(cluster.layout(List.of(Topic.GROUP_METADATA_TOPIC_NAME))))) {
             throw new SourceException.NoAnswer("the coordinators of the source's groups are changing");
         }
         return listed;
+    }
+
+    /** A former coordinator that is behind in the metadata goes on telling its old offsets. */
+    private static Listed listedTwice(Listed one, Listed other) {
+        if (one.coordinator().equals(other.coordinator())) {
+            return other;
+        }
+        throw new SourceException.NoAnswer(
+                "the source's brokers " + one.coordinator() + " and " + other.coordinator() + " both coordinate "
+                        + SourceErrors.group(one.group().id()) + ": one of the two is behind in the metadata");
     }
 
     private static List<Layout.Route> coordinators(Layout layout) {

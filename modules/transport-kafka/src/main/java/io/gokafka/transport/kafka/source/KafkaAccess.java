@@ -6,8 +6,10 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.source.SourceAccess;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
@@ -34,7 +38,15 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
 
     @Override
     public Acls acls() {
-        DescribeAclsResponseData answer = cluster.callCurrent(
+        return cluster.agreed("ACLs", KafkaAccess::readAcls, told -> facts(told.acls(), told.foreign()));
+    }
+
+    private static Set<?> facts(Collection<?> known, Collection<?> foreign) {
+        return Stream.concat(known.stream(), foreign.stream()).collect(Collectors.toSet());
+    }
+
+    private static Acls readAcls(BrokerConnection broker) throws IOException {
+        DescribeAclsResponseData answer = broker.call(
                 ReadRequest.DESCRIBE_ACLS,
                 new DescribeAclsRequestData()
                         .setResourceTypeFilter(org.apache.kafka.common.resource.ResourceType.ANY.code())
@@ -84,8 +96,13 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
 
     @Override
     public Quotas quotas() {
+        return cluster.agreed(
+                "quotas", KafkaAccess::readQuotas, told -> facts(told.quotas().entrySet(), told.foreign()));
+    }
+
+    private static Quotas readQuotas(BrokerConnection broker) throws IOException {
         DescribeClientQuotasResponseData answer =
-                cluster.callCurrent(ReadRequest.DESCRIBE_QUOTAS, new DescribeClientQuotasRequestData());
+                broker.call(ReadRequest.DESCRIBE_QUOTAS, new DescribeClientQuotasRequestData());
         SourceErrors.check(answer.errorCode(), CLUSTER, "DescribeConfigs");
         return quotas(answer);
     }

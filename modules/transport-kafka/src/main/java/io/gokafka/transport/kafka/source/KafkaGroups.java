@@ -15,8 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
@@ -140,18 +138,20 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
 
     @Override
     public List<String> configured() {
-        return cluster.useCurrent(broker -> {
-            if (!broker.serves(ReadRequest.LIST_CONFIG_RESOURCES)) {
-                return List.of();
-            }
-            var answer = broker.call(
-                    ReadRequest.LIST_CONFIG_RESOURCES,
-                    new ListConfigResourcesRequestData().setResourceTypes(List.of(ConfigResource.Type.GROUP.id())));
-            SourceErrors.check(answer.errorCode(), "the cluster", "DescribeConfigs");
-            return answer.configResources().stream()
-                    .map(resource -> resource.resourceName())
-                    .toList();
-        });
+        return cluster.agreed("settings of groups", KafkaGroups::configured, Set::copyOf);
+    }
+
+    private static List<String> configured(BrokerConnection broker) throws IOException {
+        if (!broker.serves(ReadRequest.LIST_CONFIG_RESOURCES)) {
+            return List.of();
+        }
+        var answer = broker.call(
+                ReadRequest.LIST_CONFIG_RESOURCES,
+                new ListConfigResourcesRequestData().setResourceTypes(List.of(ConfigResource.Type.GROUP.id())));
+        SourceErrors.check(answer.errorCode(), "the cluster", "DescribeConfigs");
+        return answer.configResources().stream()
+                .map(resource -> resource.resourceName())
+                .toList();
     }
 
     /** Kafka before 4.1 is not asked: most of those versions would log an error for each question. */
@@ -160,17 +160,9 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
         if (groups.isEmpty() || !cluster.use(broker -> broker.serves(ReadRequest.LIST_CONFIG_RESOURCES))) {
             return SourceGroups.super.settings(groups);
         }
-        DescribeConfigsRequestData request = new DescribeConfigsRequestData();
-        groups.stream()
-                .distinct()
-                .forEach(group -> request.resources()
-                        .add(new DescribeConfigsResource()
-                                .setResourceType(ConfigResource.Type.GROUP.id())
-                                .setResourceName(group)
-                                .setConfigurationKeys(null)));
         Map<String, Outcome<Map<String, String>>> answers = new HashMap<>();
-        cluster.callCurrent(ReadRequest.DESCRIBE_CONFIGS, request)
-                .results()
+        SettingsQuery.GROUPS
+                .ask(cluster, groups)
                 .forEach(result -> answers.put(result.resourceName(), Outcomes.of(() -> ownSettings(result))));
         return Outcomes.each(groups, group -> Outcomes.valueOf(answers, group));
     }

@@ -13,9 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
@@ -34,7 +31,17 @@ record KafkaTopics(Cluster cluster) implements SourceTopics {
 
     @Override
     public List<Topic> list() {
-        return cluster.wholeLayout().topics().stream()
+        return cluster.agreed(
+                "topics or partitions",
+                broker -> topics(cluster.layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()))),
+                topics -> topics.stream()
+                        .filter(topic -> !topic.internal())
+                        .map(topic -> List.of(topic.name(), topic.id(), topic.partitions()))
+                        .collect(Collectors.toSet()));
+    }
+
+    private static List<Topic> topics(Layout layout) {
+        return layout.topics().stream()
                 .filter(topic -> topic.errorCode() == Errors.NONE.code()
                         && !topic.partitions().isEmpty())
                 .map(KafkaTopics::topic)
@@ -58,14 +65,7 @@ record KafkaTopics(Cluster cluster) implements SourceTopics {
                 .distinct()
                 .gather(Gatherers.windowFixed(TOPICS_PER_REQUEST))
                 .toList()) {
-            DescribeConfigsRequestData request = new DescribeConfigsRequestData();
-            some.forEach(name -> request.resources()
-                    .add(new DescribeConfigsResource()
-                            .setResourceType(ConfigResource.Type.TOPIC.id())
-                            .setResourceName(name)
-                            .setConfigurationKeys(null)));
-            for (DescribeConfigsResult result :
-                    cluster.callCurrent(ReadRequest.DESCRIBE_CONFIGS, request).results()) {
+            for (DescribeConfigsResult result : SettingsQuery.TOPICS.ask(cluster, some)) {
                 answers.put(result.resourceName(), Outcomes.of(() -> settings(result)));
             }
         }

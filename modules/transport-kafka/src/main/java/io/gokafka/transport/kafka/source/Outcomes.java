@@ -50,8 +50,7 @@ final class Outcomes {
             }
             return outcomes;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SourceException.NoAnswer("the request to the source was interrupted");
+            throw SourceErrors.interrupted();
         } finally {
             tasks.values().forEach(task -> task.cancel(true));
         }

@@ -11,6 +11,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.util.List;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -66,6 +67,17 @@ final class SourceErrors {
 
     static SourceException leftOut(Object resource) {
         return new NoAnswer("the source's answer leaves out " + resource);
+    }
+
+    /** The first refusal, because waiting does not mend its cause; otherwise the first failure. */
+    static SourceException mostTelling(List<SourceException> failures) {
+        return failures.stream().filter(Refused.class::isInstance).findFirst().orElse(failures.getFirst());
+    }
+
+    /** Keeps the thread's interruption. */
+    static SourceException interrupted() {
+        Thread.currentThread().interrupt();
+        return new NoAnswer("the request to the source was interrupted");
     }
 
     /** The failure of a connection. */

@@ -2,10 +2,12 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceGroups.FinishedJobs;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -26,27 +28,39 @@ record StoredShareState(Cluster cluster, String group) {
         }
         Layout layout =
                 cluster.layout(partitions.stream().map(TopicPartition::topic).toList());
+        List<String> keys =
+                partitions.stream().map(partition -> key(partition, layout)).toList();
+        Map<String, HostPort> coordinators =
+                cluster.agreed("coordinators of queues", broker -> coordinators(broker, keys), Map::entrySet);
         List<FinishedJobs> finished = new ArrayList<>();
-        partitions.forEach(partition -> finished.addAll(read(partition, layout)));
+        for (TopicPartition partition : partitions) {
+            HostPort coordinator = coordinators.get(key(partition, layout));
+            if (coordinator == null) {
+                throw SourceErrors.leftOut(SourceErrors.group(group));
+            }
+            finished.addAll(read(partition, layout.route(partition), coordinator));
+        }
         return finished;
     }
 
-    private List<FinishedJobs> read(TopicPartition partition, Layout layout) {
-        Layout.Route route = layout.route(partition);
-        Uuid topicId = new Uuid(
+    private String key(TopicPartition partition, Layout layout) {
+        return group + ":" + topicId(layout.route(partition)) + ":" + partition.partition();
+    }
+
+    private static Uuid topicId(Layout.Route route) {
+        return new Uuid(
                 route.topicId().getMostSignificantBits(), route.topicId().getLeastSignificantBits());
+    }
+
+    private List<FinishedJobs> read(TopicPartition partition, Layout.Route route, HostPort coordinator) {
         var wanted = new ReadShareGroupStateRequestData.PartitionData()
                 .setPartition(partition.partition())
                 .setLeaderEpoch(route.leaderEpoch());
         var request = new ReadShareGroupStateRequestData()
                 .setGroupId(group)
                 .setTopics(List.of(new ReadShareGroupStateRequestData.ReadStateData()
-                        .setTopicId(topicId)
+                        .setTopicId(topicId(route))
                         .setPartitions(List.of(wanted))));
-        HostPort coordinator = coordinator(group + ":" + topicId + ":" + partition.partition());
-        if (!layout.brokers().contains(coordinator)) { // a fenced broker may name itself
-            throw new SourceException.NoAnswer("the coordinators of the source's queues are changing");
-        }
         var state = cluster.connections().call(coordinator, ReadRequest.READ_SHARE_STATE, request).results().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .findFirst()
@@ -58,15 +72,17 @@ record StoredShareState(Cluster cluster, String group) {
                 .toList();
     }
 
-    private HostPort coordinator(String key) {
+    private static Map<String, HostPort> coordinators(BrokerConnection broker, List<String> keys) throws IOException {
         var request = new FindCoordinatorRequestData()
                 .setKeyType(CoordinatorType.SHARE.id())
-                .setCoordinatorKeys(List.of(key));
-        var found = cluster.call(ReadRequest.FIND_SHARE_COORDINATOR, request).coordinators().stream()
-                .findFirst()
-                .orElseThrow(() -> SourceErrors.leftOut(SourceErrors.group(group)));
-        check(found.errorCode());
-        return new HostPort(found.host(), found.port());
+                .setCoordinatorKeys(keys);
+        Map<String, HostPort> coordinators = new HashMap<>();
+        for (var found :
+                broker.call(ReadRequest.FIND_SHARE_COORDINATOR, request).coordinators()) {
+            check(found.errorCode());
+            coordinators.put(found.key(), new HostPort(found.host(), found.port()));
+        }
+        return coordinators;
     }
 
     private static void check(short code) {

@@ -21,8 +21,8 @@ final class UnfencedBrokers {
     /** So long a broker is not asked after a slow failure, because each question to that broker may take a whole timeout. */
     private static final Duration AFTER_SLOW_FAILURE = Duration.ofMinutes(1);
 
-    /** A broker that is not fenced, and the brokers that are named but did not answer. */
-    record Found(HostPort broker, List<HostPort> silent) {}
+    /** A broker that is not fenced, the other such brokers, and the brokers that are named but did not answer. */
+    record Found(HostPort broker, List<HostPort> others, List<HostPort> silent) {}
 
     private final Connections connections;
     private final Map<HostPort, Long> slowSince = new ConcurrentHashMap<>();
@@ -64,8 +64,11 @@ final class UnfencedBrokers {
         if (namedByAll.isEmpty()) {
             throw new SourceException.NoAnswer("the source's brokers disagree on which brokers are up");
         }
+        HostPort chosen = namedByAll.contains(first) ? first : namedByAll.getFirst();
+        namedByAll.remove(chosen);
         return new Found(
-                namedByAll.contains(first) ? first : namedByAll.getFirst(),
+                chosen,
+                List.copyOf(namedByAll),
                 named.stream().filter(broker -> !answering.contains(broker)).toList());
     }
 
