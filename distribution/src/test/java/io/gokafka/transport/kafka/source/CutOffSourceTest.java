@@ -155,7 +155,10 @@ final class CutOffSourceTest {
             Await.until(
                     "both brokers list the group",
                     TestCluster.PATIENCE,
-                    () -> failureOf(() -> coordinators.list(GroupCoordinators.CONSUMERS))
+                    () -> failureOf(() -> Outcomes.valueOf(
+                                    coordinators.ask(
+                                            List.of("billing"), GroupCoordinators.CONSUMERS, (_, _) -> Map.of()),
+                                    "billing"))
                             .contains("both coordinate group 'billing'"));
         }
     }
@@ -171,7 +174,7 @@ final class CutOffSourceTest {
     }
 
     private static String problem(Cluster cluster, Layout layout, TopicPartition partition) {
-        return failureOf(() -> new FollowersCheck(cluster, layout).checked().route(partition));
+        return failureOf(() -> new LeaderCheck(cluster, layout).checked().route(partition));
     }
 
     /** Empty without a failure. */

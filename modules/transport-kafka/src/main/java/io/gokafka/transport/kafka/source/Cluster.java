@@ -59,8 +59,7 @@ final class Cluster {
     Layout layout(Collection<String> topics) {
         Connections.Exchange<Layout> view =
                 broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.request(topics)));
-        return noted(useCurrent(
-                view, found -> new FollowersCheck(this, connections.use(found.broker(), view)).checked()));
+        return noted(useCurrent(view, found -> new LeaderCheck(this, connections.use(found.broker(), view)).checked()));
     }
 
     /** All topics, from a broker that is not cut off. At Kafka, that broker may be behind; {@link #layout} and {@link #agreed} notice that. */

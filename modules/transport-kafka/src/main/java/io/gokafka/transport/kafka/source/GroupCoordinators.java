@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.internals.Topic;
@@ -31,7 +32,24 @@ record GroupCoordinators(Cluster cluster, Layout layout) {
         Map<TopicPartition, T> ask(BrokerConnection broker, String group) throws IOException;
     }
 
-    private record Listed(Group group, String protocol, HostPort coordinator) {}
+    /** The rival is another broker that lists the group too. */
+    private record Listed(Group group, String protocol, HostPort coordinator, Optional<HostPort> rival) {
+        Listed alsoBy(Listed other) {
+            return coordinator.equals(other.coordinator)
+                    ? this
+                    : new Listed(group, protocol, coordinator, Optional.of(other.coordinator));
+        }
+
+        /** A former coordinator that is behind in the metadata goes on telling its old offsets. */
+        HostPort onlyCoordinator() {
+            if (rival.isPresent()) {
+                throw new SourceException.NoAnswer(
+                        "the source's brokers " + coordinator + " and " + rival.get() + " both coordinate "
+                                + SourceErrors.group(group.id()) + ": one of the two is behind in the metadata");
+            }
+            return coordinator;
+        }
+    }
 
     List<Group> list(Set<String> protocols) {
         return listed().values().stream()
@@ -59,8 +77,9 @@ record GroupCoordinators(Cluster cluster, Layout layout) {
             if (known == null) {
                 return askAll(group, question);
             }
+            HostPort coordinator = known.onlyCoordinator();
             return protocols.contains(known.protocol())
-                    ? Outcomes.valueOf(Outcomes.valueOf(answers, known.coordinator()), group)
+                    ? Outcomes.valueOf(Outcomes.valueOf(answers, coordinator), group)
                     : Map.of();
         });
     }
@@ -105,23 +124,13 @@ record GroupCoordinators(Cluster cluster, Layout layout) {
         Map<String, Listed> listed = new TreeMap<>();
         Outcomes.inParallel(brokers, this::groupsOf)
                 .values()
-                .forEach(groups -> groups.value()
-                        .forEach(each -> listed.merge(each.group().id(), each, GroupCoordinators::listedTwice)));
+                .forEach(groups ->
+                        groups.value().forEach(each -> listed.merge(each.group().id(), each, Listed::alsoBy)));
         if (!before.isEmpty()
                 && !before.equals(coordinators(cluster.layout(List.of(Topic.GROUP_METADATA_TOPIC_NAME))))) {
             throw new SourceException.NoAnswer("the coordinators of the source's groups are changing");
         }
         return listed;
-    }
-
-    /** A former coordinator that is behind in the metadata goes on telling its old offsets. */
-    private static Listed listedTwice(Listed one, Listed other) {
-        if (one.coordinator().equals(other.coordinator())) {
-            return other;
-        }
-        throw new SourceException.NoAnswer(
-                "the source's brokers " + one.coordinator() + " and " + other.coordinator() + " both coordinate "
-                        + SourceErrors.group(one.group().id()) + ": one of the two is behind in the metadata");
     }
 
     private static List<Layout.Route> coordinators(Layout layout) {
@@ -139,7 +148,8 @@ record GroupCoordinators(Cluster cluster, Layout layout) {
                 .map(group -> new Listed(
                         new Group(group.groupId(), !WITHOUT_MEMBERS.contains(group.groupState())),
                         group.protocolType(),
-                        broker))
+                        broker,
+                        Optional.empty()))
                 .toList();
     }
 }

@@ -116,14 +116,14 @@ final class Layout {
         return Uuids.of(topic.topicId());
     }
 
-    /** The partitions that each listed broker follows. */
-    Map<HostPort, List<TopicPartition>> byFollower() {
-        Map<HostPort, List<TopicPartition>> followed = new HashMap<>();
+    /** The partitions of which each listed broker has a replica. */
+    Map<HostPort, List<TopicPartition>> byReplica() {
+        Map<HostPort, List<TopicPartition>> hosted = new HashMap<>();
         partitions.forEach((partition, state) -> state.replicaNodes().stream()
-                .filter(replica -> replica != state.leaderId() && brokers.containsKey(replica))
-                .forEach(replica -> followed.computeIfAbsent(brokers.get(replica), _ -> new ArrayList<>())
+                .filter(brokers::containsKey)
+                .forEach(replica -> hosted.computeIfAbsent(brokers.get(replica), _ -> new ArrayList<>())
                         .add(partition)));
-        return followed;
+        return hosted;
     }
 
     /** -1 when the partition is unknown, or when the source tells no epoch. */

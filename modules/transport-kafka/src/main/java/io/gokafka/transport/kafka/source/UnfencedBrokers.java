@@ -5,9 +5,12 @@ import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.SourceException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds a broker that is not fenced, at a source whose brokers cannot confirm their metadata. A broker that is cut off from its controller goes on
@@ -39,7 +42,7 @@ final class UnfencedBrokers {
         Layout own = viewOf(first);
         List<HostPort> named = own.brokers();
         slowSince.values().removeIf(since -> System.nanoTime() - since > AFTER_SLOW_FAILURE.toNanos());
-        List<HostPort> answering = new ArrayList<>();
+        Map<HostPort, List<HostPort>> views = new HashMap<>();
         List<HostPort> namedByAll = new ArrayList<>(named);
         List<SourceException> failures = new ArrayList<>();
         Outcomes.inParallel(
@@ -50,26 +53,38 @@ final class UnfencedBrokers {
                 .forEach((broker, answer) -> {
                     switch (answer) {
                         case Outcome.Answered<List<HostPort>>(var view) -> {
-                            answering.add(broker);
+                            views.put(broker, view);
                             namedByAll.retainAll(view);
                         }
                         case Outcome.Failed<List<HostPort>>(var failure) -> failures.add(failure);
                     }
                 });
+        Set<HostPort> answering = views.keySet();
         if (2 * answering.size() <= named.size()) {
             askAllAgain();
             throw tooFew(answering.size(), named.size(), failures);
         }
         namedByAll.retainAll(answering);
-        if (namedByAll.isEmpty()) {
-            throw new SourceException.NoAnswer("the source's brokers disagree on which brokers are up");
-        }
+        checkSameViews(namedByAll, views);
         HostPort chosen = namedByAll.contains(first) ? first : namedByAll.getFirst();
         namedByAll.remove(chosen);
         return new Found(
                 chosen,
                 List.copyOf(namedByAll),
                 named.stream().filter(broker -> !answering.contains(broker)).toList());
+    }
+
+    /** An unfenced broker that is behind in the metadata may not know of a broker that has returned, and that leads partitions again. */
+    private static void checkSameViews(List<HostPort> unfenced, Map<HostPort, List<HostPort>> views) {
+        if (unfenced.stream().map(views::get).distinct().count() != 1) {
+            throw new SourceException.NoAnswer(
+                    "the source's brokers disagree on which brokers are up, so a broker is behind in the metadata: "
+                            + views.entrySet().stream()
+                                    .map(view -> view.getKey() + " lists "
+                                            + view.getValue().size())
+                                    .sorted()
+                                    .collect(Collectors.joining(", ")));
+        }
     }
 
     /** Lets the next search ask the brokers that have failed slowly, too. */

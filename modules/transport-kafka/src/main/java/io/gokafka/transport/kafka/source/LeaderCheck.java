@@ -9,35 +9,33 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks the followers whether the leaders in one broker's view still lead. Kafka's replaced leader tells its old end until its metadata has caught
- * up, also for a moment after the controller has unfenced that broker. Only a follower can have replaced the leader. For one use.
+ * Asks the replicas whether the leaders in one broker's view still lead. Kafka's replaced leader tells its old end until its metadata has caught
+ * up, also for a moment after the controller has unfenced that broker. Only another replica can have replaced the leader. For one use.
  */
-record FollowersCheck(Cluster cluster, Layout layout) {
-    /** The view without the leaders of which a follower knows a later epoch, or whose follower is listed but silent. */
+record LeaderCheck(Cluster cluster, Layout layout) {
+    /** The view without the leaders of which a replica knows a later epoch, or whose replica is listed but silent. */
     Layout checked() {
-        Map<HostPort, List<TopicPartition>> followed = layout.byFollower();
+        Map<HostPort, List<TopicPartition>> hosted = layout.byReplica();
         Map<TopicPartition, SourceException> doubts = new HashMap<>();
         Outcomes.inParallel(
-                        followed.keySet(),
-                        follower -> withLaterEpoch(follower, followed.getOrDefault(follower, List.of())))
-                .forEach((follower, answer) -> {
+                        hosted.keySet(), replica -> withLaterEpoch(replica, hosted.getOrDefault(replica, List.of())))
+                .forEach((replica, answer) -> {
                     switch (answer) {
                         case Outcome.Answered<List<TopicPartition>>(var changed) ->
                             changed.forEach(partition -> doubts.put(partition, changing(partition)));
                         case Outcome.Failed<List<TopicPartition>>(var failure) -> {
                             SourceException doubt = unsure(failure);
-                            followed.getOrDefault(follower, List.of())
-                                    .forEach(partition -> doubts.put(partition, doubt));
+                            hosted.getOrDefault(replica, List.of()).forEach(partition -> doubts.put(partition, doubt));
                         }
                     }
                 });
         return layout.doubting(doubts);
     }
 
-    private List<TopicPartition> withLaterEpoch(HostPort follower, List<TopicPartition> partitions) {
+    private List<TopicPartition> withLaterEpoch(HostPort replica, List<TopicPartition> partitions) {
         var request =
                 Layout.request(partitions.stream().map(TopicPartition::topic).toList());
-        Layout view = cluster.layoutOf(cluster.connections().call(follower, ReadRequest.METADATA, request));
+        Layout view = cluster.layoutOf(cluster.connections().call(replica, ReadRequest.METADATA, request));
         return partitions.stream()
                 .filter(partition -> view.leaderEpoch(partition) > layout.leaderEpoch(partition))
                 .toList();
@@ -52,6 +50,6 @@ record FollowersCheck(Cluster cluster, Layout layout) {
         return failure instanceof SourceException.Refused
                 ? failure
                 : new SourceException.NoAnswer(
-                        "a follower that the source lists may have become the leader: " + failure.getMessage());
+                        "each replica that the source lists must confirm the leader, but " + failure.getMessage());
     }
 }
