@@ -78,10 +78,10 @@ final class CutOffSourceTest {
                 UnfencedBrokers unfenced = new UnfencedBrokers(connections);
                 assertEquals(
                         brokers.addresses.get(1),
-                        unfenced.find(brokers.addresses.get(0)).broker());
+                        unfenced.survey(brokers.addresses.get(0)).agreed().broker());
                 assertEquals(
                         brokers.addresses.get(2),
-                        unfenced.find(brokers.addresses.get(2)).broker());
+                        unfenced.survey(brokers.addresses.get(2)).agreed().broker());
 
                 assertEquals(
                         Set.of("new"), agreedTopics(connections, brokers.addresses.get(1), brokers.addresses.get(2)));
@@ -93,7 +93,9 @@ final class CutOffSourceTest {
                 brokers.kill("3");
                 assertThrows(
                         SourceException.NoAnswer.class,
-                        () -> new UnfencedBrokers(connections).find(brokers.addresses.get(0)));
+                        () -> new UnfencedBrokers(connections)
+                                .survey(brokers.addresses.get(0))
+                                .agreed());
             }
         }
     }

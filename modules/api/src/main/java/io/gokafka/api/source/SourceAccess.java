@@ -5,11 +5,20 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The ACLs, quotas and users of a {@link Source}. */
 public interface SourceAccess {
     /** All ACLs; none when the source has no authorizer. */
     Acls acls();
+
+    /**
+     * For the time in which {@link #acls} has no answer, because the source's brokers disagree: the allowing ACLs that each broker tells, and the
+     * denials that any broker tells. A link only takes rights away by this list. Empty, as by default, when the source has no such list.
+     */
+    default Optional<List<Acl>> strictestAcls() {
+        return Optional.empty();
+    }
 
     /** All quotas. */
     Quotas quotas();

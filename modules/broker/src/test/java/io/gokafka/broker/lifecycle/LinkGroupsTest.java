@@ -24,6 +24,7 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.VerifyLink;
+import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.client.ClientConfig;
@@ -92,6 +93,39 @@ final class LinkGroupsTest {
 
             source.commit("moved", FIRST, CommittedOffset.of(9));
             awaitOffset(cluster, "moved", 9);
+        }
+    }
+
+    @Test
+    void theOffsetsOfANewCopyDoNotWaitForTheNextRegularRound() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1, Map.of("link-sync-interval", "5m"))) {
+            cluster.source.commit("billing", FIRST, CommittedOffset.of(0));
+            link(cluster);
+            awaitOffset(cluster, "billing", 0);
+        }
+    }
+
+    @Test
+    void aForcedPromotionNamesTheGroupsWithoutACopiedOffset() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            InMemorySource source = link(cluster);
+            source.commit("copied", FIRST, CommittedOffset.of(5));
+            assertEquals(List.of(), verify(cluster).missing());
+            source.failGroup("unread", new SourceException.NoAnswer("two coordinators"));
+            source.commit("unread", FIRST, CommittedOffset.of(5));
+            source.failGroup("copied", new SourceException.NoAnswer("two coordinators"));
+            assertContains("group 'unread'", verify(cluster).missing());
+            source.fail(new SourceException.NoAnswer("gone"));
+
+            cluster.ask(new PromoteTopics(LINK, List.of("*"), PromoteTopics.Mode.FORCE));
+            try (GokafkaClient client = client(cluster)) {
+                Await.until(
+                        "the topic is promoted",
+                        () -> client.links().describe(LINK).summary().promoted() == 1);
+                assertContains(
+                        "before you start them: unread.",
+                        client.links().describe(LINK).topics().getFirst().note());
+            }
         }
     }
 

@@ -86,12 +86,13 @@ record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
         }
         boolean isWhole = findings.stream().noneMatch(finding -> finding.kind() == Finding.Kind.OBSTACLE);
         Map<Acl, Boolean> there = followed(state.all().acls(), state, terms);
-        MarkedChanges<Acl, Boolean> changes = plan(
-                there,
-                followed(cluster.image().security().acls(), state, terms),
-                isWhole,
-                terms.marks().all(),
-                terms.overwrites());
+        Map<Acl, Boolean> here = followed(cluster.image().security().acls(), state, terms);
+        if (state.onlyRestricts()) {
+            there.keySet().removeIf(acl -> acl.allows() && !here.containsKey(acl));
+            here.keySet().removeIf(acl -> !acl.allows() && !there.containsKey(acl));
+        }
+        MarkedChanges<Acl, Boolean> changes =
+                plan(there, here, isWhole, terms.marks().all(), terms.overwrites());
         changes.kept()
                 .forEach(acl -> findings.add(Finding.of(
                         Finding.Kind.NOTE, "ACLs that the source lacks stay without --overwrite", acl.toString())));

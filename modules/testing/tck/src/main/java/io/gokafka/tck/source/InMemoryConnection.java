@@ -268,6 +268,7 @@ final class InMemoryConnection implements Source {
         }
 
         private Map<TopicPartition, CommittedOffset> offsetsOf(String group) {
+            source.checkGroupWorks(group);
             return new TreeMap<>(source.offsets.getOrDefault(group, Map.of()));
         }
     }

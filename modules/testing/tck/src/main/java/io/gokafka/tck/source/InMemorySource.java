@@ -46,6 +46,7 @@ public final class InMemorySource {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Map<TopicPartition, SourceException> partitionFailures = new HashMap<>();
+    private final Map<String, SourceException> groupFailures = new HashMap<>();
     private Optional<SourceException> failure = Optional.empty();
     private long topicsCreated;
 
@@ -204,11 +205,17 @@ public final class InMemorySource {
         change(() -> partitionFailures.put(partition, failure));
     }
 
+    /** Lets the reading of one group's offsets fail until {@link #heal()}. */
+    public void failGroup(String group, SourceException failure) {
+        change(() -> groupFailures.put(group, failure));
+    }
+
     /** Ends all failures. */
     public void heal() {
         change(() -> {
             failure = Optional.empty();
             partitionFailures.clear();
+            groupFailures.clear();
         });
     }
 
@@ -249,6 +256,13 @@ public final class InMemorySource {
 
     void checkWorks(TopicPartition partition) {
         SourceException own = partitionFailures.get(partition);
+        if (own != null) {
+            throw own;
+        }
+    }
+
+    void checkGroupWorks(String group) {
+        SourceException own = groupFailures.get(group);
         if (own != null) {
             throw own;
         }

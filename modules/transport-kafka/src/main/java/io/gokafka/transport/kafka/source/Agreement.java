@@ -12,8 +12,8 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Asks all unfenced brokers one question about the metadata. Kafka does not fence a broker that sends heartbeats and is behind in the metadata,
- * and an answer does not tell which of two brokers is behind.
+ * Asks all unfenced brokers one question about the metadata, at a source without {@link MetadataOffsets}. Kafka does not fence a broker that is
+ * alive and behind in the metadata, and an answer does not tell which of two brokers is behind.
  *
  * @param what as {@code topics}
  * @param facts the parts of an answer in which all brokers with current metadata agree
@@ -34,7 +34,7 @@ record Agreement<T>(Connections connections, String what, Connections.Exchange<T
         T answer = connections.use(found.broker(), question);
         Map<Object, HostPort> disputed = disputed(answer, found.others());
         for (int i = 0; i < REPEATS && !disputed.isEmpty(); i++) {
-            pause();
+            SourceErrors.pause(PAUSE);
             answer = connections.use(found.broker(), question);
             Map<Object, HostPort> again = disputed(answer, found.others());
             again.keySet().retainAll(disputed.keySet());
@@ -64,13 +64,5 @@ record Agreement<T>(Connections connections, String what, Connections.Exchange<T
         return Stream.concat(
                 one.stream().filter(fact -> !other.contains(fact)),
                 other.stream().filter(fact -> !one.contains(fact)));
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE);
-        } catch (InterruptedException _) {
-            throw SourceErrors.interrupted();
-        }
     }
 }

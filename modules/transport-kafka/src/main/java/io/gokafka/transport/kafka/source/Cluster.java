@@ -17,7 +17,8 @@ final class Cluster {
     private final List<HostPort> bootstrap;
     private final Connections connections;
     private final UnfencedBrokers unfenced;
-    private final ControllerContact contact = new ControllerContact();
+    private final ControllerContact contact;
+    private final MetadataOffsets offsets;
 
     /** Empty when any cluster may answer. */
     private final Optional<String> clusterId;
@@ -39,6 +40,8 @@ final class Cluster {
         this.bootstrap = List.copyOf(bootstrap);
         this.connections = connections;
         this.unfenced = new UnfencedBrokers(connections);
+        this.contact = new ControllerContact(connections);
+        this.offsets = new MetadataOffsets(connections, contact);
         this.preferred = bootstrap.getFirst();
     }
 
@@ -62,7 +65,7 @@ final class Cluster {
         return noted(useCurrent(view, found -> new LeaderCheck(this, connections.use(found.broker(), view)).checked()));
     }
 
-    /** All topics, from a broker that is not cut off. At Kafka, that broker may be behind; {@link #layout} and {@link #agreed} notice that. */
+    /** All topics, from a broker that is not cut off. At Kafka with ZooKeeper, that broker may be behind; {@link #layout} and {@link #agreed} notice that. */
     Layout wholeLayout() {
         Connections.Exchange<Layout> view = broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()));
         return noted(useCurrent(view, found -> connections.use(found.broker(), view)));
@@ -124,16 +127,37 @@ final class Cluster {
                 .orElseGet(() -> ifUnconfirmed.apply(findUnfenced(first))));
     }
 
+    /** Throws {@link SourceException} when a broker is known to stay behind the last layout. */
+    void awaitCurrent(HostPort broker) {
+        offsets.awaitCurrent(broker);
+    }
+
+    /** The answers of the unfenced brokers, which may differ. None where one broker can be shown to be current. */
+    <T> List<T> unconfirmedAnswers(Connections.Exchange<T> exchange) {
+        return anyBroker(first -> connections.use(first, broker -> broker.serves(ReadRequest.DESCRIBE_QUORUM))
+                ? List.of()
+                : unfenced.survey(first).unfenced().stream()
+                        .map(broker -> connections.use(broker, exchange))
+                        .toList());
+    }
+
     /** For a source whose brokers cannot confirm their metadata. Later calls and new readers begin with the broker that was found. */
     private UnfencedBrokers.Found findUnfenced(HostPort first) {
-        UnfencedBrokers.Found found = unfenced.find(first);
-        preferred = found.broker();
+        UnfencedBrokers.Survey survey = unfenced.survey(first);
         try {
-            contact.check(found, connections);
+            UnfencedBrokers.Found found = offsets.currentAmong(survey.answering())
+                    .map(current -> new UnfencedBrokers.Found(current, List.of(), List.of()))
+                    .orElseGet(() -> withContact(survey.agreed()));
+            preferred = found.broker();
+            return found;
         } catch (SourceException e) {
             unfenced.askAllAgain();
             throw e;
         }
+    }
+
+    private UnfencedBrokers.Found withContact(UnfencedBrokers.Found found) {
+        contact.check(found);
         return found;
     }
 

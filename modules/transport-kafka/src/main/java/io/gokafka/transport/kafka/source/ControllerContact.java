@@ -2,8 +2,8 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.source.SourceException;
-import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
@@ -20,51 +20,70 @@ import org.apache.kafka.common.protocol.Errors;
 final class ControllerContact {
     private static final Set<Errors> NO_CONTACT = Set.of(Errors.REQUEST_TIMED_OUT, Errors.NOT_LEADER_OR_FOLLOWER);
 
-    /** The source logs each refusal, so a refused question is repeated only while a broker is silent. */
+    private final Connections connections;
+
+    /** The source logs each refusal, so a refused question is repeated only after a sign of trouble. */
     private volatile boolean isRefused;
+
+    ControllerContact(Connections connections) {
+        this.connections = connections;
+    }
 
     /**
      * Throws {@link SourceException} without contact. The controller itself refuses a user without the right, so a refusal proves the contact too.
      * Without KRaft, all brokers must answer instead: a silent broker may be with the controller, while the link and the other brokers are cut off.
      */
-    void check(UnfencedBrokers.Found found, Connections connections) {
+    void check(UnfencedBrokers.Found found) {
         if (isRefused && found.silent().isEmpty()) {
             return;
         }
         if (connections.use(found.broker(), broker -> broker.serves(ReadRequest.DESCRIBE_QUORUM))) {
-            askController(found.broker(), connections);
+            var _ = askController(found.broker());
         } else if (!found.silent().isEmpty()) {
             throw new SourceException.NoAnswer("the source's broker "
                     + found.silent().getFirst() + " does not answer, and the source still lists that broker");
         }
     }
 
-    private void askController(HostPort broker, Connections connections) {
+    /** The high watermark of the metadata log; empty when the controller does not tell it. Throws {@link SourceException} without contact. */
+    OptionalLong highWatermark(HostPort broker) {
+        return isRefused ? OptionalLong.empty() : askController(broker);
+    }
+
+    /** Lets the next call ask again. An operator may have given the right since. */
+    void forgetRefusal() {
+        isRefused = false;
+    }
+
+    private OptionalLong askController(HostPort broker) {
         String problem = "the source's broker " + broker + " does not get an answer from its controller";
-        List<Errors> errors;
+        DescribeQuorumResponseData answer;
         try {
-            errors = connections.use(broker, ControllerContact::ask);
+            answer = connections.call(broker, ReadRequest.DESCRIBE_QUORUM, request());
         } catch (SourceException.NoAnswer e) {
             throw new SourceException.NoAnswer(problem + ", or " + e.getMessage());
         }
+        var logs = answer.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
+        List<Errors> errors = Stream.concat(
+                        Stream.of(answer.errorCode()), logs.stream().map(log -> log.errorCode()))
+                .map(Errors::forCode)
+                .toList();
         isRefused = errors.contains(Errors.CLUSTER_AUTHORIZATION_FAILED);
         if (errors.stream().anyMatch(NO_CONTACT::contains)) {
             throw new SourceException.NoAnswer(problem);
         }
+        return logs.stream()
+                .mapToLong(log -> log.highWatermark())
+                .filter(offset -> offset > 0)
+                .findFirst();
     }
 
-    private static List<Errors> ask(BrokerConnection broker) throws IOException {
-        var metadataLog = new DescribeQuorumRequestData.TopicData()
-                .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME)
-                .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()));
-        DescribeQuorumResponseData answer = broker.call(
-                ReadRequest.DESCRIBE_QUORUM, new DescribeQuorumRequestData().setTopics(List.of(metadataLog)));
-        return Stream.concat(
-                        Stream.of(answer.errorCode()),
-                        answer.topics().stream()
-                                .flatMap(topic -> topic.partitions().stream())
-                                .map(partition -> partition.errorCode()))
-                .map(Errors::forCode)
-                .toList();
+    private static DescribeQuorumRequestData request() {
+        return new DescribeQuorumRequestData()
+                .setTopics(List.of(new DescribeQuorumRequestData.TopicData()
+                        .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME)
+                        .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData()))));
     }
 }

@@ -140,7 +140,9 @@ record GroupCoordinators(Cluster cluster, Layout layout) {
                 .toList();
     }
 
+    /** A broker that is behind in the metadata may not know yet that it coordinates a group. */
     private List<Listed> groupsOf(HostPort broker) {
+        cluster.awaitCurrent(broker);
         ListGroupsResponseData answer =
                 cluster.connections().call(broker, ReadRequest.LIST_GROUPS, new ListGroupsRequestData());
         SourceErrors.check(answer.errorCode(), "the groups", "Describe");

@@ -41,6 +41,19 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
         return cluster.agreed("ACLs", KafkaAccess::readAcls, told -> facts(told.acls(), told.foreign()));
     }
 
+    @Override
+    public Optional<List<Acl>> strictestAcls() {
+        List<Set<Acl>> answers =
+                cluster.unconfirmedAnswers(broker -> Set.copyOf(readAcls(broker).acls()));
+        return answers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(answers.stream()
+                        .flatMap(Set::stream)
+                        .distinct()
+                        .filter(acl -> !acl.allows() || answers.stream().allMatch(answer -> answer.contains(acl)))
+                        .toList());
+    }
+
     private static Set<?> facts(Collection<?> known, Collection<?> foreign) {
         return Stream.concat(known.stream(), foreign.stream()).collect(Collectors.toSet());
     }

@@ -55,6 +55,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 final class ReadRequest<Q extends ApiMessage, R extends ApiMessage> {
     static final ReadRequest<ApiVersionsRequestData, ApiVersionsResponseData> API_VERSIONS =
             new ReadRequest<>(ApiKeys.API_VERSIONS, 0, 0, ApiVersionsResponseData::new);
+    static final ReadRequest<ApiVersionsRequestData, ApiVersionsResponseData> FEATURES =
+            new ReadRequest<>(ApiKeys.API_VERSIONS, 3, 3, ApiVersionsResponseData::new);
     static final ReadRequest<SaslHandshakeRequestData, SaslHandshakeResponseData> SASL_HANDSHAKE =
             new ReadRequest<>(ApiKeys.SASL_HANDSHAKE, 1, 1, SaslHandshakeResponseData::new);
     static final ReadRequest<SaslAuthenticateRequestData, SaslAuthenticateResponseData> SASL_AUTHENTICATE =

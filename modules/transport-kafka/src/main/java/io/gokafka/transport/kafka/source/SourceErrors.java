@@ -11,6 +11,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.protocol.Errors;
@@ -78,6 +79,15 @@ final class SourceErrors {
     static SourceException interrupted() {
         Thread.currentThread().interrupt();
         return new NoAnswer("the request to the source was interrupted");
+    }
+
+    /** Sleeps, and throws {@link SourceException} when the thread is interrupted. */
+    static void pause(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException _) {
+            throw interrupted();
+        }
     }
 
     /** The failure of a connection. */

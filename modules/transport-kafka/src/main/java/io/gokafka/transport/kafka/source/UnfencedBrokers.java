@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -24,8 +23,50 @@ final class UnfencedBrokers {
     /** So long a broker is not asked after a slow failure, because each question to that broker may take a whole timeout. */
     private static final Duration AFTER_SLOW_FAILURE = Duration.ofMinutes(1);
 
-    /** A broker that is not fenced, the other such brokers, and the brokers that are named but did not answer. */
+    /** The broker to ask, the brokers that must agree with that broker, and the brokers that are named but did not answer. */
     record Found(HostPort broker, List<HostPort> others, List<HostPort> silent) {}
+
+    /**
+     * What some brokers say of each other.
+     *
+     * @param first the broker that was asked first
+     * @param named the brokers that the first broker names
+     * @param views by each of those that has answered, the brokers that it names
+     */
+    record Survey(HostPort first, List<HostPort> named, Map<HostPort, List<HostPort>> views) {
+        List<HostPort> answering() {
+            return named.stream().filter(views::containsKey).toList();
+        }
+
+        /** The answering brokers that all answering brokers name. */
+        List<HostPort> unfenced() {
+            return answering().stream()
+                    .filter(broker -> views.values().stream().allMatch(view -> view.contains(broker)))
+                    .toList();
+        }
+
+        /**
+         * An unfenced broker; the first broker if possible. Throws {@link SourceException} when the unfenced brokers name different brokers: a
+         * broker that is behind in the metadata may not know of a broker that has returned, and that leads partitions again.
+         */
+        Found agreed() {
+            List<HostPort> unfenced = unfenced();
+            if (unfenced.stream().map(views::get).distinct().count() != 1) {
+                throw new SourceException.NoAnswer(
+                        "the source's brokers disagree on which brokers are up, so a broker is behind in the metadata: "
+                                + views.entrySet().stream()
+                                        .map(view -> view.getKey() + " lists "
+                                                + view.getValue().size())
+                                        .sorted()
+                                        .collect(Collectors.joining(", ")));
+            }
+            HostPort chosen = unfenced.contains(first) ? first : unfenced.getFirst();
+            return new Found(
+                    chosen,
+                    unfenced.stream().filter(broker -> !broker.equals(chosen)).toList(),
+                    named.stream().filter(broker -> !views.containsKey(broker)).toList());
+        }
+    }
 
     private final Connections connections;
     private final Map<HostPort, Long> slowSince = new ConcurrentHashMap<>();
@@ -35,15 +76,14 @@ final class UnfencedBrokers {
     }
 
     /**
-     * A broker that all answering brokers name; the first broker if possible. Throws {@link SourceException} unless most of the brokers that the
+     * Asks the first broker, and the brokers that it names. Throws {@link SourceException} unless most of the brokers that the
      * first broker names answer, because the link may be cut off together with the first broker.
      */
-    Found find(HostPort first) {
+    Survey survey(HostPort first) {
         Layout own = viewOf(first);
         List<HostPort> named = own.brokers();
         slowSince.values().removeIf(since -> System.nanoTime() - since > AFTER_SLOW_FAILURE.toNanos());
         Map<HostPort, List<HostPort>> views = new HashMap<>();
-        List<HostPort> namedByAll = new ArrayList<>(named);
         List<SourceException> failures = new ArrayList<>();
         Outcomes.inParallel(
                         named.stream()
@@ -52,39 +92,15 @@ final class UnfencedBrokers {
                         broker -> broker.equals(first) ? named : namedBy(broker, own.clusterId()))
                 .forEach((broker, answer) -> {
                     switch (answer) {
-                        case Outcome.Answered<List<HostPort>>(var view) -> {
-                            views.put(broker, view);
-                            namedByAll.retainAll(view);
-                        }
+                        case Outcome.Answered<List<HostPort>>(var view) -> views.put(broker, view);
                         case Outcome.Failed<List<HostPort>>(var failure) -> failures.add(failure);
                     }
                 });
-        Set<HostPort> answering = views.keySet();
-        if (2 * answering.size() <= named.size()) {
+        if (2 * views.size() <= named.size()) {
             askAllAgain();
-            throw tooFew(answering.size(), named.size(), failures);
+            throw tooFew(views.size(), named.size(), failures);
         }
-        namedByAll.retainAll(answering);
-        checkSameViews(namedByAll, views);
-        HostPort chosen = namedByAll.contains(first) ? first : namedByAll.getFirst();
-        namedByAll.remove(chosen);
-        return new Found(
-                chosen,
-                List.copyOf(namedByAll),
-                named.stream().filter(broker -> !answering.contains(broker)).toList());
-    }
-
-    /** An unfenced broker that is behind in the metadata may not know of a broker that has returned, and that leads partitions again. */
-    private static void checkSameViews(List<HostPort> unfenced, Map<HostPort, List<HostPort>> views) {
-        if (unfenced.stream().map(views::get).distinct().count() != 1) {
-            throw new SourceException.NoAnswer(
-                    "the source's brokers disagree on which brokers are up, so a broker is behind in the metadata: "
-                            + views.entrySet().stream()
-                                    .map(view -> view.getKey() + " lists "
-                                            + view.getValue().size())
-                                    .sorted()
-                                    .collect(Collectors.joining(", ")));
-        }
+        return new Survey(first, named, views);
     }
 
     /** Lets the next search ask the brokers that have failed slowly, too. */

@@ -44,6 +44,8 @@ final class GroupCopier {
     /** The groups that read only other topics, or whose positions are unknown. Their settings are not this round's business. */
     private final Set<String> others = new HashSet<>();
 
+    private final Set<Finding> unplaced = new HashSet<>();
+
     /**
      * What the source has told of one group.
      *
@@ -89,7 +91,8 @@ final class GroupCopier {
                 .collect(Collectors.toSet());
         boolean mayForget = round.mode() == ImportRound.Mode.FOLLOW && round.hasAllPartitions();
         for (List<String> some : chunks(round, listed.stream().map(SourceGroups.Group::id), copied)) {
-            Map<String, Reading<S>> readings = relevant(type, noun, reader.read(some), copied);
+            Map<String, Outcome<Reading<S>>> answers = reader.read(some);
+            Map<String, Reading<S>> readings = relevant(type, noun, answers, copied);
             Set<String> present = new TreeSet<>(readings.keySet());
             present.retainAll(readers);
             if (round.mode() != ImportRound.Mode.COMPARE) {
@@ -114,6 +117,7 @@ final class GroupCopier {
                 placed.marks().change(places, mayForget ? placed.marksOf(done) : List.of());
             }
             copied.change(List.of(), mayForget ? done : List.of());
+            answers.forEach((group, answer) -> noteUnplaced(placed, group, answer));
         }
     }
 
@@ -142,6 +146,14 @@ final class GroupCopier {
             }
         }
         return readings;
+    }
+
+    private <S> void noteUnplaced(PlacedGroups placed, String group, Outcome<Reading<S>> answer) {
+        if (answer instanceof Outcome.Answered<Reading<S>>(var reading)) {
+            placed.unplaced(group, ofRound(reading).map(TopicPartition::topic)).forEach(unplaced::add);
+        } else {
+            placed.unplaced(group).ifPresent(unplaced::add);
+        }
     }
 
     private void noteMembers(String group, boolean hasMembers, Reading<?> reading) {
@@ -209,6 +221,11 @@ final class GroupCopier {
 
     private static Reading<QueuePositions> reading(QueuePositions queue) {
         return new Reading<>(queue, queue.positions().keySet());
+    }
+
+    /** The groups that this round has left without a copied position. */
+    Set<Finding> unplaced() {
+        return unplaced;
     }
 
     /** The groups whose positions were read. */

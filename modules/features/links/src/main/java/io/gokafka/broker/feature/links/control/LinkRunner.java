@@ -50,6 +50,7 @@ final class LinkRunner implements AutoCloseable {
     private final AtomicLong looksWanted = new AtomicLong();
     private @Nullable LinkSet followedAs;
     private long followedAt;
+    private final RoundPause pause;
     private volatile long looksDone;
     private volatile TopicFollower.Followed topics = TopicFollower.Followed.NOTHING;
     private volatile String listProblem = "";
@@ -64,6 +65,7 @@ final class LinkRunner implements AutoCloseable {
         this.cluster = parts.cluster();
         this.source = new SourceConnection(parts.sources());
         this.state = new StateCopier(parts);
+        this.pause = new RoundPause(parts.interval());
         this.schemas = new SchemaCopier(parts);
         this.promotions = new Promotions(parts, source, new Promotions.LastCopy() {
             @Override
@@ -79,6 +81,11 @@ final class LinkRunner implements AutoCloseable {
             @Override
             public List<Finding> known() {
                 return notes().findings();
+            }
+
+            @Override
+            public List<Finding> unplaced() {
+                return state.unplaced();
             }
         });
         this.worker = Worker.of("link-" + link.name(), TICK, this::pass);
@@ -148,7 +155,7 @@ final class LinkRunner implements AutoCloseable {
             // Clients wait for a promotion, so following gives way to it, but not for ever.
             boolean isDue = !link.get().equals(followedAs)
                     || looksDone < looksWanted.get()
-                    || sinceFollowed >= parts.interval().toNanos() * (isPromoting ? 3 : 1);
+                    || sinceFollowed >= (isPromoting ? parts.interval().multipliedBy(3) : pause.next()).toNanos();
             if (isDue && !link.get().isPaused()) {
                 follow(link.get());
             }
@@ -181,20 +188,38 @@ final class LinkRunner implements AutoCloseable {
     private void follow(LinkSet link) throws InterruptedException {
         long look = looksWanted.get();
         try {
-            topics = source.read(link, open -> new TopicFollower(cluster, parts.clock()).follow(link, open, _ -> true));
-            looksDone = look;
             source.read(link, open -> {
-                followState(link, open);
+                try {
+                    topics = new TopicFollower(cluster, parts.clock()).follow(link, open, _ -> true);
+                    looksDone = look;
+                    followState(link, open);
+                } catch (SourceException e) {
+                    followAcls(link, open);
+                    throw e;
+                }
                 return true;
             });
             listProblem = "";
         } catch (SourceException | RequestException e) {
             listProblem = LinkErrors.text(e);
+            pause.afterLackingRound();
         }
         looksDone = look;
         followedAs = link;
         followedAt = parts.nanos().getAsLong();
         logChange(link);
+    }
+
+    /** For a round that has failed at the source's topics. That failure is the one to report. */
+    private void followAcls(LinkSet link, Source open) throws InterruptedException {
+        List<CopySet> all = cluster.image().links().copiesOf(id);
+        List<CopySet> copying =
+                all.stream().filter(copy -> copy.state().isCopying()).toList();
+        if (all.isEmpty() || !copying.isEmpty()) {
+            StateCopier.copyAcls(
+                    new ImportRound(parts, link, StateCopier.withoutPartitions(copying), ImportRound.Mode.FOLLOW),
+                    open);
+        }
     }
 
     private void followState(LinkSet link, Source open) throws InterruptedException {
@@ -206,18 +231,24 @@ final class LinkRunner implements AutoCloseable {
         List<CopySet> all = image.links().copiesOf(id);
         if (!all.isEmpty() && all.stream().noneMatch(copy -> copy.state().isCopying())) {
             offsetsCopiedAt = OptionalLong.empty();
+            pause.afterWholeRound();
             return;
         }
         List<Copy> copying = Copy.allOf(image, id, reports).stream()
                 .filter(copy -> copy.state().isCopying())
                 .toList();
+        pause.notePartitions(copying.stream().mapToInt(Copy::partitionCount).sum());
         ImportRound round = new ImportRound(parts, link, StateCopier.targets(open, copying), ImportRound.Mode.FOLLOW);
         boolean hasGroups = state.copy(round, open);
         findings = round.findings();
         if (copying.isEmpty() || link.scope().groups().isEmpty()) {
             offsetsCopiedAt = OptionalLong.empty();
+            pause.afterWholeRound();
         } else if (hasGroups && copying.stream().allMatch(Copy::isComplete)) {
             offsetsCopiedAt = OptionalLong.of(start);
+            pause.afterWholeRound();
+        } else {
+            pause.afterLackingRound();
         }
         var _ = schemas.sync(link, ImportRound.Mode.FOLLOW);
     }

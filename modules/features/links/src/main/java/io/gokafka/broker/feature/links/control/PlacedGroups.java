@@ -9,8 +9,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Remembers in which copies a group has had the source's position. Such a group may move here early, and go on by itself. A group that began
@@ -21,6 +23,9 @@ import java.util.stream.Collectors;
 record PlacedGroups(ImportRound round, Marks marks) {
     /** The mark of a link that has remembered this from its creation on. Other links cannot tell the two kinds of groups apart. */
     static final String FROM_START = "places groups";
+
+    private static final String UNPLACED =
+            "Groups whose positions were never copied may skip records. Reset their offsets before you start them";
 
     /** Turns a finding about a group's own position into a note, or into something missing. */
     Finding judge(String group, Finding finding) {
@@ -48,6 +53,24 @@ record PlacedGroups(ImportRound round, Marks marks) {
         }
         topics.removeAll(unplaced);
         return topics.stream().map(topic -> mark(group, topic)).toList();
+    }
+
+    /** For each of these topics in which a group has never had the source's position, a finding. */
+    Stream<Finding> unplaced(String group, Stream<String> topics) {
+        return topics.distinct()
+                .filter(topic -> isUnplaced(group, topic))
+                .map(topic -> new Finding(Finding.Kind.FAILED, topic, UNPLACED, group));
+    }
+
+    /** For a group whose topics are unknown: a finding, unless the group has had the source's position in a topic. */
+    Optional<Finding> unplaced(String group) {
+        return round.copies().keySet().stream().allMatch(topic -> isUnplaced(group, topic))
+                ? Optional.of(Finding.of(Finding.Kind.FAILED, UNPLACED, group))
+                : Optional.empty();
+    }
+
+    private boolean isUnplaced(String group, String topic) {
+        return round.hasLinkMark(FROM_START) && !marks.all().contains(mark(group, topic));
     }
 
     /** The marks that some groups may have. */

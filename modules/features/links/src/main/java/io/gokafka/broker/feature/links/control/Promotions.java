@@ -55,6 +55,9 @@ final class Promotions {
 
         /** The findings of the last regular copy. */
         List<Finding> known();
+
+        /** The listed groups whose positions have never been copied. */
+        List<Finding> unplaced();
     }
 
     private final LinkParts parts;
@@ -202,10 +205,12 @@ final class Promotions {
         Function<Copy, List<String>> notes = copies.isEmpty() ? _ -> List.of() : lastState(link, copies);
         List<LinkDecisions.Step> steps = new ArrayList<>();
         for (Copy copy : copies) {
-            steps.add(step(
-                    copy,
-                    CopyState.SEALING,
-                    Stream.concat(Stream.of(FORCED), notes.apply(copy).stream()).toList()));
+            List<String> outcome = new ArrayList<>(List.of(FORCED));
+            outcome.addAll(notes.apply(copy));
+            outcome.addAll(Findings.sentences(
+                    state.unplaced(),
+                    group -> group.topic().isEmpty() || group.topic().equals(copy.name())));
+            steps.add(step(copy, CopyState.SEALING, outcome));
         }
         return steps;
     }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.security.Acl;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceAccess;
 import io.gokafka.api.source.SourceException;
@@ -8,6 +9,7 @@ import io.gokafka.broker.feature.contract.GroupConfigs;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.AclRules;
 import io.gokafka.broker.transfer.Finding;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -45,6 +48,7 @@ final class StateCopier {
     private record Remembered(List<Finding> findings, long atNanos) {}
 
     private final LinkParts parts;
+    private Set<Finding> unplaced = Set.of();
     private @Nullable Remembered refusedSettings;
     private @Nullable Remembered missingUsers;
 
@@ -80,6 +84,12 @@ final class StateCopier {
         return targets;
     }
 
+    /** The copies of a link, for a round that imports no positions. */
+    static Map<String, ImportTerms.Copy> withoutPartitions(List<CopySet> copies) {
+        return copies.stream()
+                .collect(Collectors.toMap(CopySet::name, copy -> new ImportTerms.Copy(copy.topic(), Map.of())));
+    }
+
     /** Names the copies that {@link #targets} has left out. A promotion must not pass over their groups. */
     static void noteUnlisted(ImportRound round, List<Copy> copies) {
         copies.stream()
@@ -97,6 +107,7 @@ final class StateCopier {
         if (!round.scope().groups().isEmpty() && !round.copies().isEmpty()) {
             GroupCopier groups = new GroupCopier(round, source);
             boolean isListed = groups.copyPositions();
+            noteUnplaced(round, groups.unplaced(), isListed);
             hasGroups = round.findings().stream().noneMatch(Findings::isLack);
             if (isListed && round.knows(GroupConfigs.class) && !repeat(refusedSettings, round)) {
                 var _ = round.attempt("the settings of groups", () -> {
@@ -109,18 +120,29 @@ final class StateCopier {
         return hasGroups;
     }
 
+    /** The groups that the source has listed, and whose positions have never been copied. */
+    List<Finding> unplaced() {
+        return List.copyOf(unplaced);
+    }
+
+    /** A round replaces what was known of its topics, unless the list of groups has failed. */
+    private void noteUnplaced(ImportRound round, Set<Finding> found, boolean isListed) {
+        if (round.mode() != ImportRound.Mode.COMPARE) {
+            Stream<Finding> kept = unplaced.stream()
+                    .filter(old -> !isListed
+                            || (old.topic().isEmpty()
+                                    ? round.mode() != ImportRound.Mode.FOLLOW
+                                    : !round.copies().containsKey(old.topic())));
+            unplaced = Stream.concat(kept, found.stream()).collect(Collectors.toSet());
+        }
+    }
+
     private void copyAccess(ImportRound round, Source source) throws InterruptedException {
         if (round.hasLinkMark(Promotions.FAILED_OVER)) {
             round.add(Finding.of(Finding.Kind.NOTE, "ACLs and quotas are not copied after a failover", ""));
             return;
         }
-        if (round.scope().copiesAcls()) {
-            var _ = round.attempt("the ACLs", () -> {
-                AclRules acls = round.exported(source, AclRules.class, PortableState.WHOLE)
-                        .orElseGet(() -> new AclRules(source.access().acls(), false));
-                round.importPart(AclRules.class, PortableState.WHOLE, acls);
-            });
-        }
+        copyAcls(round, source);
         if (round.scope().copiesQuotas()) {
             var _ = round.attempt(
                     "the quotas",
@@ -135,6 +157,35 @@ final class StateCopier {
                     .toList();
             users.forEach(round::add);
             missingUsers = remember(users);
+        }
+    }
+
+    /** Also for a round whose topics are unknown, because a revoked right must not wait for the topics. */
+    static void copyAcls(ImportRound round, Source source) throws InterruptedException {
+        if (round.scope().copiesAcls() && !round.hasLinkMark(Promotions.FAILED_OVER)) {
+            var _ = round.attempt("the ACLs", () -> {
+                Optional<AclRules> exported = round.exported(source, AclRules.class, PortableState.WHOLE);
+                round.importPart(
+                        AclRules.class,
+                        PortableState.WHOLE,
+                        exported.isPresent() ? exported.get() : listedAcls(round, source.access()));
+            });
+        }
+    }
+
+    /** While the source's brokers disagree, takes away the rights that one of them has lost, and then fails. */
+    private static AclRules listedAcls(ImportRound round, SourceAccess access) throws InterruptedException {
+        try {
+            return new AclRules(access.acls(), false);
+        } catch (SourceException.NoAnswer e) {
+            Optional<List<Acl>> strictest = access.strictestAcls();
+            if (strictest.isPresent()) {
+                round.importPart(
+                        AclRules.class,
+                        PortableState.WHOLE,
+                        new AclRules(new SourceAccess.Acls(strictest.get(), List.of()), false, true));
+            }
+            throw e;
         }
     }
 

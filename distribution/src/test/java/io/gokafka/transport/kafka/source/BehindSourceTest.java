@@ -1,0 +1,93 @@
+package io.gokafka.transport.kafka.source;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.source.Source;
+import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceSettings;
+import io.gokafka.api.source.SourceTopics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** A Kafka whose brokers all answer, while some are behind in the metadata. */
+@Tag("ci")
+final class BehindSourceTest {
+    @Test
+    void withKraftACurrentBrokerAnswersAndOnlyTheGroupsWait() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withKraft();
+                Source source = open(kafka)) {
+            for (ScriptedKafka.Broker behind : kafka.brokers().subList(0, 2)) {
+                behind.metadataOffset = () -> 98;
+                behind.allowed = List.of("revoked");
+            }
+            kafka.brokers().getLast().topics = List.of("new");
+
+            assertEquals(List.of("new"), topics(source));
+            assertEquals(List.of(), source.access().acls().acls());
+            assertEquals(Optional.empty(), source.access().strictestAcls());
+            assertNoAnswer("restart that broker", () -> source.groups().list());
+
+            kafka.brokers().forEach(broker -> broker.metadataOffset = () -> 99);
+            assertEquals(List.of(), source.groups().list());
+        }
+    }
+
+    @Test
+    void brokersThatAreAllBehindTheHighWatermarkAreNotRead() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withKraft();
+                Source source = open(kafka)) {
+            assertEquals(List.of(), topics(source));
+            kafka.highWatermark++;
+            assertNoAnswer("are behind in the metadata", () -> topics(source));
+        }
+    }
+
+    @Test
+    void withoutTheRightToAskTheControllerTheMetadataMustGrow() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withKraft();
+                Source source = open(kafka)) {
+            kafka.refusesQuorum = true;
+            assertNoAnswer("stands still", () -> topics(source));
+
+            kafka.refusesQuorum = false;
+            assertEquals(List.of(), topics(source), "the right was given");
+
+            kafka.refusesQuorum = true;
+            kafka.brokers().get(1).topics = List.of("new");
+            kafka.brokers().get(1).metadataOffset = new AtomicLong(100)::incrementAndGet;
+            assertEquals(List.of("new"), topics(source));
+        }
+    }
+
+    @Test
+    void withZooKeeperTheBrokersMustNameTheSameBrokers() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withZooKeeper();
+                Source source = open(kafka)) {
+            assertEquals(List.of(), topics(source));
+            kafka.brokers().getFirst().knownBrokers = 2;
+            assertNoAnswer("disagree on which brokers are up", () -> topics(source));
+        }
+    }
+
+    private static Source open(ScriptedKafka kafka) {
+        return new KafkaSourceProvider()
+                .open(kafka.addresses(), new SourceSettings(Map.of("request.timeout.ms", "3000")));
+    }
+
+    private static List<String> topics(Source source) {
+        return source.topics().list().stream().map(SourceTopics.Topic::name).toList();
+    }
+
+    private static void assertNoAnswer(String why, Executable question) {
+        String message = String.valueOf(
+                assertThrows(SourceException.NoAnswer.class, question).getMessage());
+        assertTrue(message.contains(why), message);
+    }
+}

@@ -1,0 +1,141 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.Feature;
+import io.gokafka.api.source.Outcome;
+import io.gokafka.api.source.SourceException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a Kafka broker whose metadata is current. From Kafka 3.3 on, a broker with KRaft tells its offset in the metadata log, as the epoch of its
+ * finalized features. A broker is current when that offset has reached the controller's high watermark.
+ *
+ * <p>The high watermark needs a right. Without that right, the highest offset counts as current while that offset grows, because an idle
+ * controller writes a record twice a second.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+final class MetadataOffsets {
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(25);
+
+    /** Not above the time for which a promotion watches the source's ends, so that a promotion sees a growth after its start. */
+    private static final Duration GROWTH_COUNTS = Duration.ofSeconds(1);
+
+    /** The metadata log has reached an offset after a time. */
+    private record Growth(long offset, long afterNanos) {}
+
+    private final Connections connections;
+    private final ControllerContact controller;
+    private volatile @Nullable Growth growth;
+
+    /** The offset that was last found to be current. */
+    private volatile OptionalLong current = OptionalLong.empty();
+
+    MetadataOffsets(Connections connections, ControllerContact controller) {
+        this.connections = connections;
+        this.controller = controller;
+    }
+
+    /** Empty when a broker tells no offset. Throws {@link SourceException} when none of the brokers is known to be current. */
+    Optional<HostPort> currentAmong(List<HostPort> brokers) {
+        long start = System.nanoTime();
+        Map<HostPort, Long> offsets = offsetsOf(brokers);
+        if (offsets.isEmpty()) {
+            current = OptionalLong.empty();
+            return Optional.empty();
+        }
+        var highest =
+                offsets.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
+        HostPort broker = highest.getKey();
+        OptionalLong highWatermark = controller.highWatermark(broker);
+        if (highWatermark.isEmpty()) {
+            awaitGrowth(broker, highest.getValue(), start);
+        } else if (highest.getValue() < highWatermark.getAsLong() - 1
+                && !reaches(broker, highWatermark.getAsLong() - 1)) {
+            throw new SourceException.NoAnswer(
+                    "all of the source's brokers that answer are behind in the metadata, also " + broker
+                            + ". If that lasts, restart those brokers");
+        }
+        current = OptionalLong.of(Math.max(highest.getValue(), highWatermark.orElse(0) - 1));
+        return Optional.of(broker);
+    }
+
+    /** Throws {@link SourceException} when a broker stays behind what {@link #currentAmong} has found last. */
+    void awaitCurrent(HostPort broker) {
+        current.ifPresent(offset -> {
+            if (!reaches(broker, offset)) {
+                throw new SourceException.NoAnswer("the source's broker " + broker
+                        + " is behind in the metadata. If that lasts, restart that broker");
+            }
+        });
+    }
+
+    private void awaitGrowth(HostPort broker, long offset, long askedAt) {
+        Growth last = growth;
+        if (last != null && offset >= last.offset() && askedAt - last.afterNanos() < GROWTH_COUNTS.toNanos()) {
+            return;
+        }
+        if (!reaches(broker, offset + 1)) {
+            controller.forgetRefusal();
+            throw new SourceException.NoAnswer(
+                    "the metadata of the source's brokers stands still, so those brokers may be behind in the metadata."
+                            + " If that lasts, check the source's controller, or give the link's user the right Describe on the cluster");
+        }
+        growth = new Growth(offset + 1, askedAt);
+    }
+
+    private boolean reaches(HostPort broker, long offset) {
+        long start = System.nanoTime();
+        while (connections.use(broker, MetadataOffsets::offsetOf).orElse(-1) < offset) {
+            if (System.nanoTime() - start > PATIENCE.toNanos()) {
+                return false;
+            }
+            SourceErrors.pause(POLL);
+        }
+        return true;
+    }
+
+    /** Of the brokers that answer; none when such a broker tells no offset. */
+    private Map<HostPort, Long> offsetsOf(List<HostPort> brokers) {
+        Map<HostPort, Long> offsets = new LinkedHashMap<>();
+        List<SourceException> failures = new ArrayList<>();
+        Outcomes.inParallel(brokers, broker -> connections.use(broker, MetadataOffsets::offsetOf))
+                .forEach((broker, answer) -> {
+                    switch (answer) {
+                        case Outcome.Answered<OptionalLong>(var offset) -> offsets.put(broker, offset.orElse(-1));
+                        case Outcome.Failed<OptionalLong>(var failure) -> failures.add(failure);
+                    }
+                });
+        if (offsets.isEmpty()) {
+            throw SourceErrors.mostTelling(failures);
+        }
+        return offsets.values().stream().allMatch(offset -> offset >= 0) ? offsets : Map.of();
+    }
+
+    /** With ZooKeeper, and at gokafka, the epoch of the features is no offset. */
+    private static OptionalLong offsetOf(BrokerConnection broker) throws IOException {
+        if (!broker.serves(ReadRequest.DESCRIBE_QUORUM) || !broker.serves(ReadRequest.FEATURES)) {
+            return OptionalLong.empty();
+        }
+        ApiVersionsResponseData answer = broker.call(
+                ReadRequest.FEATURES,
+                new ApiVersionsRequestData()
+                        .setClientSoftwareName("gokafka-link")
+                        .setClientSoftwareVersion("unknown"));
+        SourceErrors.check(answer.errorCode(), "its features", "Describe");
+        boolean isOffset = answer.finalizedFeatures().find("metadata.version") != null
+                && answer.finalizedFeatures().find(Feature.LEVEL) == null;
+        return isOffset ? OptionalLong.of(answer.finalizedFeaturesEpoch()) : OptionalLong.empty();
+    }
+}
