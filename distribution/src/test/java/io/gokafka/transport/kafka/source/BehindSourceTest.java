@@ -50,6 +50,31 @@ final class BehindSourceTest {
     }
 
     @Test
+    void anElectionThatTheBrokersDoNotCountStopsNothing() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withKraft();
+                Source source = open(kafka)) {
+            kafka.highWatermark = 101;
+            kafka.fetched = 101;
+            assertEquals(List.of(), source.groups().list());
+        }
+    }
+
+    @Test
+    void anAddressThatHasPassedToAnotherClusterIsNotRead() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withKraft();
+                Source source = open(kafka)) {
+            assertEquals("scripted", source.topics().clusterId());
+            kafka.brokers().forEach(broker -> broker.clusterId = "another");
+            kafka.disconnect();
+
+            var refusal = assertThrows(
+                    SourceException.Refused.class, () -> source.access().acls());
+            assertTrue(
+                    String.valueOf(refusal.getMessage()).contains("leads to the cluster another"), refusal::toString);
+        }
+    }
+
+    @Test
     void withoutTheRightToAskTheControllerTheMetadataMustGrow() throws Exception {
         try (ScriptedKafka kafka = ScriptedKafka.withKraft();
                 Source source = open(kafka)) {

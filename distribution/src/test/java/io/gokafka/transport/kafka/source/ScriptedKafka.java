@@ -42,11 +42,15 @@ public final class ScriptedKafka implements AutoCloseable {
         /** How many brokers this broker names. */
         public volatile int knownBrokers = 3;
 
+        volatile String clusterId = "scripted";
         volatile LongSupplier metadataOffset = () -> 99;
     }
 
     /** What the controller tells. */
     volatile long highWatermark = 100;
+
+    /** How far the first broker has fetched the metadata log. */
+    volatile long fetched = 100;
 
     volatile boolean refusesQuorum;
 
@@ -80,6 +84,13 @@ public final class ScriptedKafka implements AutoCloseable {
         return ports.stream()
                 .map(port -> new HostPort("127.0.0.1", port.getLocalPort()))
                 .toList();
+    }
+
+    /** Ends the connections, as a restart does. */
+    void disconnect() throws IOException {
+        for (Socket client = clients.poll(); client != null; client = clients.poll()) {
+            client.close();
+        }
     }
 
     private void accept(ServerSocket port, Broker broker) {
@@ -140,7 +151,7 @@ public final class ScriptedKafka implements AutoCloseable {
     }
 
     private MetadataResponseData metadata(Broker broker) {
-        MetadataResponseData answer = new MetadataResponseData().setClusterId("scripted");
+        MetadataResponseData answer = new MetadataResponseData().setClusterId(broker.clusterId);
         for (HostPort address : addresses().subList(0, broker.knownBrokers)) {
             answer.brokers()
                     .add(new MetadataResponseData.MetadataResponseBroker()
@@ -179,7 +190,9 @@ public final class ScriptedKafka implements AutoCloseable {
                 : new DescribeQuorumResponseData()
                         .setTopics(List.of(new DescribeQuorumResponseData.TopicData()
                                 .setPartitions(List.of(new DescribeQuorumResponseData.PartitionData()
-                                        .setHighWatermark(highWatermark)))));
+                                        .setHighWatermark(highWatermark)
+                                        .setObservers(List.of(new DescribeQuorumResponseData.ReplicaState()
+                                                .setLogEndOffset(fetched)))))));
     }
 
     @Override
@@ -187,8 +200,6 @@ public final class ScriptedKafka implements AutoCloseable {
         for (ServerSocket port : ports) {
             port.close();
         }
-        for (Socket client : clients) {
-            client.close();
-        }
+        disconnect();
     }
 }

@@ -12,7 +12,7 @@ public interface SourceTopics {
     /** The id of a topic whose source gives no ids. */
     UUID NO_ID = new UUID(0, 0);
 
-    /** The id of the source cluster; empty when the source gives none. */
+    /** The id of the source cluster; empty when the source gives none. After this call, the source must not pass on the answers of another cluster. */
     String clusterId();
 
     /** The topics that the link's user may describe, by name. A topic that is absent is not known to be deleted. */

@@ -5,6 +5,8 @@ import io.gokafka.api.source.SourceException;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -26,6 +28,7 @@ final class BrokerConnection implements AutoCloseable {
     private final Socket socket = new Socket();
     private @Nullable Wire wire;
     private ApiVersionsResponseData versions = new ApiVersionsResponseData();
+    private String clusterId = "";
     private long openedAt;
     private long usedAt;
     private long lifetimeNanos = Long.MAX_VALUE;
@@ -68,6 +71,15 @@ final class BrokerConnection implements AutoCloseable {
 
     HostPort address() {
         return address;
+    }
+
+    /** Asks the broker, until the broker has told an id. Empty without an id. */
+    String clusterId() throws IOException {
+        if (clusterId.isEmpty()) {
+            clusterId = Objects.requireNonNullElse(
+                    call(ReadRequest.METADATA, Layout.request(List.of())).clusterId(), "");
+        }
+        return clusterId;
     }
 
     /** Whether the connection is too old, or was idle for too long, to be used again. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Asks whichever broker of the source answers. Threading: safe for use by several threads. */
@@ -20,9 +19,6 @@ final class Cluster {
     private final ControllerContact contact;
     private final MetadataOffsets offsets;
 
-    /** Empty when any cluster may answer. */
-    private final Optional<String> clusterId;
-
     /** The brokers that the source has named last. They stand in for bootstrap addresses that fail. */
     private volatile List<HostPort> advertised = List.of();
 
@@ -32,11 +28,6 @@ final class Cluster {
     private volatile boolean hasConnected;
 
     Cluster(List<HostPort> bootstrap, Connections connections) {
-        this(bootstrap, connections, Optional.empty());
-    }
-
-    private Cluster(List<HostPort> bootstrap, Connections connections, Optional<String> clusterId) {
-        this.clusterId = clusterId;
         this.bootstrap = List.copyOf(bootstrap);
         this.connections = connections;
         this.unfenced = new UnfencedBrokers(connections);
@@ -49,9 +40,16 @@ final class Cluster {
         return connections;
     }
 
-    /** The same addresses over other connections, for the cluster with this id alone. */
-    Cluster over(Connections others, String id) {
-        Cluster same = new Cluster(bootstrap, others, Optional.of(id));
+    /** Keeps to one cluster. The refusal of another cluster is not {@code MISSING}, which would pass for a deleted topic. */
+    void expect(String clusterId) {
+        if (!clusterId.isEmpty()) {
+            connections.expect(clusterId, SourceException.Reason.UNSUPPORTED);
+        }
+    }
+
+    /** The same addresses over other connections. */
+    Cluster over(Connections others) {
+        Cluster same = new Cluster(bootstrap, others);
         same.advertised = advertised;
         same.preferred = preferred;
         same.hasConnected = hasConnected;
@@ -61,35 +59,24 @@ final class Cluster {
     /** The view of a broker whose metadata is current. A broker that is cut off would name itself as a leader, and tell old ends. */
     Layout layout(Collection<String> topics) {
         Connections.Exchange<Layout> view =
-                broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.request(topics)));
+                broker -> new Layout(broker.call(ReadRequest.METADATA, Layout.request(topics)));
         return noted(useCurrent(view, found -> new LeaderCheck(this, connections.use(found.broker(), view)).checked()));
     }
 
     /** All topics, from a broker that is not cut off. At Kafka with ZooKeeper, that broker may be behind; {@link #layout} and {@link #agreed} notice that. */
     Layout wholeLayout() {
-        Connections.Exchange<Layout> view = broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()));
+        Connections.Exchange<Layout> view =
+                broker -> new Layout(broker.call(ReadRequest.METADATA, Layout.requestAll()));
         return noted(useCurrent(view, found -> connections.use(found.broker(), view)));
     }
 
     /** Any broker's view, which may be old. So records are read also while the source's metadata has no leader. */
     Layout anyLayout(Collection<String> topics) {
-        return noted(use(broker -> layoutOf(broker.call(ReadRequest.METADATA, Layout.request(topics)))));
+        return noted(use(broker -> new Layout(broker.call(ReadRequest.METADATA, Layout.request(topics)))));
     }
 
     private Layout noted(Layout layout) {
         advertised = layout.brokers();
-        return layout;
-    }
-
-    /** Throws {@link SourceException} when the answer is another cluster's. Its topics may have the same names, and no ids. */
-    Layout layoutOf(MetadataResponseData answer) {
-        Layout layout = new Layout(answer);
-        if (clusterId.isPresent() && !clusterId.get().equals(layout.clusterId())) {
-            throw new SourceException.Refused(
-                    SourceException.Reason.MISSING,
-                    "the link copies from the cluster " + clusterId.get() + ", but the cluster " + layout.clusterId()
-                            + " answers: correct the address by 'gokafka links alter'");
-        }
         return layout;
     }
 

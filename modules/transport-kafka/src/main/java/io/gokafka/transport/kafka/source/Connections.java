@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /** A pool of connections to the brokers of a source. Threading: safe for use by several threads; no lock is held during IO. */
 final class Connections implements AutoCloseable {
@@ -30,6 +32,9 @@ final class Connections implements AutoCloseable {
 
     private record Failure(SourceException why, long until) {}
 
+    private record Expected(String clusterId, SourceException.Reason otherwise) {}
+
+    private final AtomicReference<@Nullable Expected> expected = new AtomicReference<>();
     private final ConnectionSettings settings;
     private final Set<BrokerConnection> all = new HashSet<>();
     private final List<BrokerConnection> idle = new ArrayList<>();
@@ -42,6 +47,14 @@ final class Connections implements AutoCloseable {
 
     ConnectionSettings settings() {
         return settings;
+    }
+
+    /**
+     * From now on, refuses each broker of another cluster. An address may have passed to another cluster, whose topics and ACLs would then be
+     * taken for the source's. Only the first call counts.
+     */
+    void expect(String clusterId, SourceException.Reason otherwise) {
+        expected.compareAndSet(null, new Expected(clusterId, otherwise));
     }
 
     /** Throws {@link SourceException}. */
@@ -71,6 +84,7 @@ final class Connections implements AutoCloseable {
     private <T> T run(BrokerConnection connection, Exchange<T> exchange) throws IOException {
         boolean isUsable = false;
         try {
+            checkCluster(connection);
             T result = exchange.run(connection);
             isUsable = true;
             return result;
@@ -79,6 +93,24 @@ final class Connections implements AutoCloseable {
             throw e;
         } finally {
             release(connection, isUsable);
+        }
+    }
+
+    private void checkCluster(BrokerConnection connection) throws IOException {
+        Expected wanted = expected.get();
+        if (wanted == null) {
+            return;
+        }
+        String actual = connection.clusterId();
+        if (!actual.equals(wanted.clusterId())) {
+            throw actual.isEmpty()
+                    ? new SourceException.NoAnswer(
+                            "the source's broker " + connection.address() + " names no cluster yet; it may be starting")
+                    : new SourceException.Refused(
+                            wanted.otherwise(),
+                            "the link copies from the cluster " + wanted.clusterId() + ", but the address "
+                                    + connection.address() + " leads to the cluster " + actual
+                                    + ": correct the address by 'gokafka links alter', or in the source's advertised.listeners");
         }
     }
 

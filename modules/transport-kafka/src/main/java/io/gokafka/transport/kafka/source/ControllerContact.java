@@ -3,7 +3,7 @@ package io.gokafka.transport.kafka.source;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.source.SourceException;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
@@ -19,6 +19,9 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class ControllerContact {
     private static final Set<Errors> NO_CONTACT = Set.of(Errors.REQUEST_TIMED_OUT, Errors.NOT_LEADER_OR_FOLLOWER);
+
+    /** @param fetchedBy the ids of the nodes that have fetched the log up to the high watermark */
+    record MetadataLog(long highWatermark, List<Integer> fetchedBy) {}
 
     private final Connections connections;
 
@@ -45,9 +48,9 @@ final class ControllerContact {
         }
     }
 
-    /** The high watermark of the metadata log; empty when the controller does not tell it. Throws {@link SourceException} without contact. */
-    OptionalLong highWatermark(HostPort broker) {
-        return isRefused ? OptionalLong.empty() : askController(broker);
+    /** Empty when the controller does not describe its log. Throws {@link SourceException} without contact. */
+    Optional<MetadataLog> metadataLog(HostPort broker) {
+        return isRefused ? Optional.empty() : askController(broker);
     }
 
     /** Lets the next call ask again. An operator may have given the right since. */
@@ -55,7 +58,7 @@ final class ControllerContact {
         isRefused = false;
     }
 
-    private OptionalLong askController(HostPort broker) {
+    private Optional<MetadataLog> askController(HostPort broker) {
         String problem = "the source's broker " + broker + " does not get an answer from its controller";
         DescribeQuorumResponseData answer;
         try {
@@ -75,9 +78,14 @@ final class ControllerContact {
             throw new SourceException.NoAnswer(problem);
         }
         return logs.stream()
-                .mapToLong(log -> log.highWatermark())
-                .filter(offset -> offset > 0)
-                .findFirst();
+                .filter(log -> log.highWatermark() > 0)
+                .findFirst()
+                .map(log -> new MetadataLog(
+                        log.highWatermark(),
+                        Stream.concat(log.currentVoters().stream(), log.observers().stream())
+                                .filter(node -> node.logEndOffset() >= log.highWatermark())
+                                .map(node -> node.replicaId())
+                                .toList()));
     }
 
     private static DescribeQuorumRequestData request() {

@@ -5,6 +5,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceGroups;
 import io.gokafka.api.source.SourceLogs;
 import io.gokafka.api.source.SourceReader;
@@ -56,11 +57,13 @@ final class KafkaSource implements Source, SourceLogs {
     @Override
     public SourceReader openReader(String clusterId) {
         Connections own = new Connections(cluster.connections().settings());
+        own.expect(clusterId, SourceException.Reason.MISSING);
+        cluster.expect(clusterId);
         ofReaders.add(own);
         if (closed) {
             own.close();
         }
-        return new KafkaReader(cluster.over(own, clusterId), () -> ofReaders.remove(own));
+        return new KafkaReader(cluster.over(own), () -> ofReaders.remove(own));
     }
 
     @Override

@@ -26,14 +26,16 @@ record KafkaTopics(Cluster cluster) implements SourceTopics {
 
     @Override
     public String clusterId() {
-        return cluster.anyLayout(List.of()).clusterId();
+        String id = cluster.anyLayout(List.of()).clusterId();
+        cluster.expect(id);
+        return id;
     }
 
     @Override
     public List<Topic> list() {
         return cluster.agreed(
                 "topics or partitions",
-                broker -> topics(cluster.layoutOf(broker.call(ReadRequest.METADATA, Layout.requestAll()))),
+                broker -> topics(new Layout(broker.call(ReadRequest.METADATA, Layout.requestAll()))),
                 topics -> topics.stream()
                         .filter(topic -> !topic.internal())
                         .map(topic -> List.of(topic.name(), topic.id(), topic.partitions()))

@@ -91,6 +91,11 @@ final class Layout {
         return List.copyOf(brokers.values());
     }
 
+    /** The addresses of those of these brokers that are listed. */
+    List<HostPort> brokers(Collection<Integer> ids) {
+        return ids.stream().filter(brokers::containsKey).map(brokers::get).toList();
+    }
+
     /** By name; includes the topics that have an error. */
     Collection<MetadataResponseTopic> topics() {
         return topics.values();

@@ -35,7 +35,7 @@ record LeaderCheck(Cluster cluster, Layout layout) {
     private List<TopicPartition> withLaterEpoch(HostPort replica, List<TopicPartition> partitions) {
         var request =
                 Layout.request(partitions.stream().map(TopicPartition::topic).toList());
-        Layout view = cluster.layoutOf(cluster.connections().call(replica, ReadRequest.METADATA, request));
+        Layout view = new Layout(cluster.connections().call(replica, ReadRequest.METADATA, request));
         return partitions.stream()
                 .filter(partition -> view.leaderEpoch(partition) > layout.leaderEpoch(partition))
                 .toList();

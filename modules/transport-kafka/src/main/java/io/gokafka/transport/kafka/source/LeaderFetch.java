@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.source;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.source.Fetched;
+import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceReader;
 import io.gokafka.api.source.SourceTopics;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -114,18 +116,31 @@ final class LeaderFetch {
             return;
         }
         List<String> topics = some.stream().map(one -> one.partition().topic()).toList();
-        Layout layout = cluster.layoutOf(leader.call(ReadRequest.METADATA, Layout.request(topics)));
+        Layout layout = new Layout(leader.call(ReadRequest.METADATA, Layout.request(topics)));
+        Map<String, Outcome<UUID>> currentIds = new HashMap<>();
         decide(some, one -> {
             UUID id = layout.topicId(one.partition().topic());
-            if (one.isOfOtherTopicThan(id)) {
+            boolean isOther = one.isOfOtherTopicThan(id);
+            if (isOther
+                    && id.equals(currentIds
+                            .computeIfAbsent(one.partition().topic(), this::currentId)
+                            .value())) {
                 return Optional.of(new Fetched.Recreated(id));
             }
-            if (!id.equals(one.route().topicId())) {
+            if (isOther || !id.equals(one.route().topicId())) {
                 throw new SourceException.NoAnswer("the source's brokers disagree on the id of "
                         + SourceErrors.topic(one.partition().topic()));
             }
             return Optional.empty();
         });
+    }
+
+    /** A leader that is behind in the metadata may still have an earlier topic of the same name. */
+    private Outcome<UUID> currentId(String topic) {
+        return Outcomes.of(() -> cluster.agreed(
+                "ids of topics",
+                broker -> new Layout(broker.call(ReadRequest.METADATA, Layout.request(List.of(topic)))).topicId(topic),
+                Set::of));
     }
 
     private void checkEpochs(List<Wanted> some) throws IOException {

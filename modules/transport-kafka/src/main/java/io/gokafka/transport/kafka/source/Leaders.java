@@ -30,10 +30,14 @@ final class Leaders {
             byLeader.computeIfAbsent(route.leader(), _ -> new HashMap<>()).put(partition, route);
             return route.leader();
         });
-        Map<HostPort, Outcome<Map<TopicPartition, Outcome<T>>>> answers = Outcomes.inParallel(
-                byLeader.keySet(),
-                leader -> cluster.connections()
-                        .use(leader, connection -> question.ask(connection, byLeader.getOrDefault(leader, Map.of()))));
+        Map<HostPort, Outcome<Map<TopicPartition, Outcome<T>>>> answers =
+                Outcomes.inParallel(byLeader.keySet(), leader -> {
+                    cluster.awaitCurrent(leader); // else the leader may tell of an earlier topic of the same name
+                    return cluster.connections()
+                            .use(
+                                    leader,
+                                    connection -> question.ask(connection, byLeader.getOrDefault(leader, Map.of())));
+                });
         Map<TopicPartition, Outcome<T>> outcomes = Outcomes.each(
                 partitions,
                 partition ->

@@ -35,9 +35,13 @@ final class MetadataOffsets {
     /** The metadata log has reached an offset after a time. */
     private record Growth(long offset, long afterNanos) {}
 
+    /** Early versions do not count the record of a controller's election. Without idle records, a current broker then rests below the high watermark. */
+    private record Rest(long offset, long highWatermark) {}
+
     private final Connections connections;
     private final ControllerContact controller;
     private volatile @Nullable Growth growth;
+    private volatile @Nullable Rest rest;
 
     /** The offset that was last found to be current. */
     private volatile OptionalLong current = OptionalLong.empty();
@@ -58,16 +62,14 @@ final class MetadataOffsets {
         var highest =
                 offsets.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
         HostPort broker = highest.getKey();
-        OptionalLong highWatermark = controller.highWatermark(broker);
-        if (highWatermark.isEmpty()) {
-            awaitGrowth(broker, highest.getValue(), start);
-        } else if (highest.getValue() < highWatermark.getAsLong() - 1
-                && !reaches(broker, highWatermark.getAsLong() - 1)) {
-            throw new SourceException.NoAnswer(
-                    "all of the source's brokers that answer are behind in the metadata, also " + broker
-                            + ". If that lasts, restart those brokers");
+        long offset = highest.getValue();
+        Optional<ControllerContact.MetadataLog> log = controller.metadataLog(broker);
+        if (log.isPresent()) {
+            offset = awaitHighWatermark(broker, offset, log.get().highWatermark());
+        } else {
+            awaitGrowth(broker, offset, start);
         }
-        current = OptionalLong.of(Math.max(highest.getValue(), highWatermark.orElse(0) - 1));
+        current = OptionalLong.of(offset);
         return Optional.of(broker);
     }
 
@@ -79,6 +81,35 @@ final class MetadataOffsets {
                         + " is behind in the metadata. If that lasts, restart that broker");
             }
         });
+    }
+
+    /** Returns an offset that is current. */
+    private long awaitHighWatermark(HostPort broker, long offset, long highWatermark) {
+        Rest seen = new Rest(offset, highWatermark);
+        if (offset >= highWatermark - 1 || seen.equals(rest)) {
+            return offset;
+        }
+        if (reaches(broker, highWatermark - 1)) {
+            return highWatermark - 1;
+        }
+        if (!isAtRest(broker, seen)) {
+            throw new SourceException.NoAnswer(
+                    "all of the source's brokers that answer are behind in the metadata, also " + broker
+                            + ". If that lasts, restart those brokers");
+        }
+        rest = seen;
+        return offset;
+    }
+
+    /** Whether nothing has moved, although the broker has fetched the whole log. */
+    private boolean isAtRest(HostPort broker, Rest seen) {
+        Layout view = new Layout(connections.call(broker, ReadRequest.METADATA, Layout.request(List.of())));
+        return connections.use(broker, MetadataOffsets::offsetOf).orElse(-1) == seen.offset()
+                && controller
+                        .metadataLog(broker)
+                        .filter(log -> log.highWatermark() == seen.highWatermark()
+                                && view.brokers(log.fetchedBy()).contains(broker))
+                        .isPresent();
     }
 
     private void awaitGrowth(HostPort broker, long offset, long askedAt) {
