@@ -44,17 +44,21 @@ final class BehindSourceTest {
         try (ScriptedKafka kafka = ScriptedKafka.withKraft();
                 Source source = open(kafka)) {
             assertEquals(List.of(), topics(source));
+            kafka.metadataVersion = 11;
             kafka.highWatermark++;
             assertNoAnswer("are behind in the metadata", () -> topics(source));
         }
     }
 
     @Test
-    void anElectionThatTheBrokersDoNotCountStopsNothing() throws Exception {
+    void onlyKafkaUpTo35MayRestBelowTheHighWatermark() throws Exception {
         try (ScriptedKafka kafka = ScriptedKafka.withKraft();
                 Source source = open(kafka)) {
             kafka.highWatermark = 101;
             kafka.fetched = 101;
+            assertNoAnswer("are behind in the metadata", () -> topics(source));
+
+            kafka.metadataVersion = 11;
             assertEquals(List.of(), source.groups().list());
         }
     }

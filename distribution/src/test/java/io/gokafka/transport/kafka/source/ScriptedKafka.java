@@ -52,6 +52,9 @@ public final class ScriptedKafka implements AutoCloseable {
     /** How far the first broker has fetched the metadata log. */
     volatile long fetched = 100;
 
+    /** The highest {@code metadata.version} that the brokers support. */
+    volatile short metadataVersion = 30;
+
     volatile boolean refusesQuorum;
 
     private final boolean hasKraft;
@@ -141,6 +144,10 @@ public final class ScriptedKafka implements AutoCloseable {
                 List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA, ApiKeys.DESCRIBE_ACLS, ApiKeys.LIST_GROUPS));
         if (hasKraft) {
             served.add(ApiKeys.DESCRIBE_QUORUM);
+            answer.supportedFeatures()
+                    .add(new ApiVersionsResponseData.SupportedFeatureKey()
+                            .setName("metadata.version")
+                            .setMaxVersion(metadataVersion));
             answer.setFinalizedFeaturesEpoch(broker.metadataOffset.getAsLong())
                     .finalizedFeatures()
                     .add(new ApiVersionsResponseData.FinalizedFeatureKey().setName("metadata.version"));

@@ -40,11 +40,9 @@ final class Cluster {
         return connections;
     }
 
-    /** Keeps to one cluster. The refusal of another cluster is not {@code MISSING}, which would pass for a deleted topic. */
-    void expect(String clusterId) {
-        if (!clusterId.isEmpty()) {
-            connections.expect(clusterId, SourceException.Reason.UNSUPPORTED);
-        }
+    /** Keeps to one cluster, and returns its id. The refusal of another cluster is not {@code MISSING}, which would pass for a deleted topic. */
+    String expect(String clusterId) {
+        return clusterId.isEmpty() ? clusterId : connections.expect(clusterId, SourceException.Reason.UNSUPPORTED);
     }
 
     /** The same addresses over other connections. */

@@ -52,9 +52,12 @@ final class Connections implements AutoCloseable {
     /**
      * From now on, refuses each broker of another cluster. An address may have passed to another cluster, whose topics and ACLs would then be
      * taken for the source's. Only the first call counts.
+     *
+     * @return the id of the first call
      */
-    void expect(String clusterId, SourceException.Reason otherwise) {
-        expected.compareAndSet(null, new Expected(clusterId, otherwise));
+    String expect(String clusterId, SourceException.Reason otherwise) {
+        Expected earlier = expected.compareAndExchange(null, new Expected(clusterId, otherwise));
+        return earlier == null ? clusterId : earlier.clusterId();
     }
 
     /** Throws {@link SourceException}. */
@@ -85,12 +88,14 @@ final class Connections implements AutoCloseable {
         boolean isUsable = false;
         try {
             checkCluster(connection);
-            T result = exchange.run(connection);
-            isUsable = true;
-            return result;
-        } catch (SourceException e) {
-            isUsable = true; // the answer was read whole
-            throw e;
+            try {
+                T result = exchange.run(connection);
+                isUsable = true;
+                return result;
+            } catch (SourceException e) {
+                isUsable = true; // the answer was read whole
+                throw e;
+            }
         } finally {
             release(connection, isUsable);
         }

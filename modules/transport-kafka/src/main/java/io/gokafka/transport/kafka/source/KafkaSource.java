@@ -57,8 +57,8 @@ final class KafkaSource implements Source, SourceLogs {
     @Override
     public SourceReader openReader(String clusterId) {
         Connections own = new Connections(cluster.connections().settings());
-        own.expect(clusterId, SourceException.Reason.MISSING);
-        cluster.expect(clusterId);
+        var _ = own.expect(clusterId, SourceException.Reason.MISSING);
+        var _ = cluster.expect(clusterId);
         ofReaders.add(own);
         if (closed) {
             own.close();

@@ -26,9 +26,7 @@ record KafkaTopics(Cluster cluster) implements SourceTopics {
 
     @Override
     public String clusterId() {
-        String id = cluster.anyLayout(List.of()).clusterId();
-        cluster.expect(id);
-        return id;
+        return cluster.expect(cluster.anyLayout(List.of()).clusterId());
     }
 
     @Override

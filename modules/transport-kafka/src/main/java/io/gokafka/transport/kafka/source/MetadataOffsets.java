@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: safe for use by several threads; blocks.
  */
 final class MetadataOffsets {
+    private static final String METADATA_VERSION = "metadata.version";
+    private static final int METADATA_VERSION_OF_3_5 = 11;
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(25);
 
@@ -35,7 +37,7 @@ final class MetadataOffsets {
     /** The metadata log has reached an offset after a time. */
     private record Growth(long offset, long afterNanos) {}
 
-    /** Early versions do not count the record of a controller's election. Without idle records, a current broker then rests below the high watermark. */
+    /** Kafka up to 3.5 does not count the record of a controller's election. Without idle records, a current broker rests below the high watermark. */
     private record Rest(long offset, long highWatermark) {}
 
     private final Connections connections;
@@ -92,7 +94,7 @@ final class MetadataOffsets {
         if (reaches(broker, highWatermark - 1)) {
             return highWatermark - 1;
         }
-        if (!isAtRest(broker, seen)) {
+        if (!connections.use(broker, MetadataOffsets::skipsElections) || !isAtRest(broker, seen)) {
             throw new SourceException.NoAnswer(
                     "all of the source's brokers that answer are behind in the metadata, also " + broker
                             + ". If that lasts, restart those brokers");
@@ -159,14 +161,24 @@ final class MetadataOffsets {
         if (!broker.serves(ReadRequest.DESCRIBE_QUORUM) || !broker.serves(ReadRequest.FEATURES)) {
             return OptionalLong.empty();
         }
+        ApiVersionsResponseData answer = features(broker);
+        boolean isOffset = answer.finalizedFeatures().find(METADATA_VERSION) != null
+                && answer.finalizedFeatures().find(Feature.LEVEL) == null;
+        return isOffset ? OptionalLong.of(answer.finalizedFeaturesEpoch()) : OptionalLong.empty();
+    }
+
+    private static boolean skipsElections(BrokerConnection broker) throws IOException {
+        var supported = features(broker).supportedFeatures().find(METADATA_VERSION);
+        return supported != null && supported.maxVersion() <= METADATA_VERSION_OF_3_5;
+    }
+
+    private static ApiVersionsResponseData features(BrokerConnection broker) throws IOException {
         ApiVersionsResponseData answer = broker.call(
                 ReadRequest.FEATURES,
                 new ApiVersionsRequestData()
                         .setClientSoftwareName("gokafka-link")
                         .setClientSoftwareVersion("unknown"));
         SourceErrors.check(answer.errorCode(), "its features", "Describe");
-        boolean isOffset = answer.finalizedFeatures().find("metadata.version") != null
-                && answer.finalizedFeatures().find(Feature.LEVEL) == null;
-        return isOffset ? OptionalLong.of(answer.finalizedFeaturesEpoch()) : OptionalLong.empty();
+        return answer;
     }
 }
