@@ -45,7 +45,7 @@ final class BehindSourceTest {
                 Source source = open(kafka)) {
             assertEquals(List.of(), topics(source));
             kafka.metadataVersion = 11;
-            kafka.highWatermark++;
+            kafka.highWatermark = 101;
             assertNoAnswer("are behind in the metadata", () -> topics(source));
         }
     }
