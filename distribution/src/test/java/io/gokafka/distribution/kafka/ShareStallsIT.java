@@ -9,8 +9,12 @@ import io.gokafka.distribution.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,9 +52,7 @@ final class ShareStallsIT {
                 return assigned(queue, "stalling").size() == 1
                         && assigned(queue, "other").size() == 1;
             });
-            // After this record, the other worker has no fetch from an earlier assignment under way.
-            queue.kafka.fill(queue.name, assigned(queue, "other").getFirst(), 1);
-            assertEquals(List.of("0#1"), Queue.accept(other, 1));
+            endEarlierFetches(queue, List.of(stalling, other));
             int partition = assigned(queue, "stalling").getFirst();
             queue.kafka.fill(queue.name, partition, 1);
             assertEquals(1, Queue.receive(stalling).size());
@@ -65,6 +67,27 @@ final class ShareStallsIT {
             assertEquals(partition, records.getFirst().partition());
             assertEquals(2, queue.describe().members().size());
         }
+    }
+
+    /** A fetch from an earlier assignment would take a record of the other worker's partition. Such a fetch has ended once its worker has a record. */
+    private static void endEarlierFetches(Queue queue, List<KafkaShareConsumer<String, String>> workers) {
+        Set<KafkaShareConsumer<String, String>> served = new HashSet<>();
+        AtomicInteger open = new AtomicInteger();
+        Await.until("each worker has had a record, and no record is left", Kafka.PATIENCE, () -> {
+            if (open.compareAndSet(0, 2)) {
+                queue.kafka.fill(queue.name, 0, 1);
+                queue.kafka.fill(queue.name, 1, 1);
+            }
+            for (var worker : workers) {
+                for (var record : worker.poll(Queue.POLL)) {
+                    worker.acknowledge(record);
+                    served.add(worker);
+                    open.decrementAndGet();
+                }
+                assertEquals(List.of(), Queue.commit(worker));
+            }
+            return open.get() == 0 && served.size() == workers.size();
+        });
     }
 
     private static List<Integer> assigned(Queue queue, String client) {
