@@ -91,7 +91,7 @@ final class Layout {
         return List.copyOf(brokers.values());
     }
 
-    /** The addresses of those of these brokers that are listed. */
+    /** The addresses of the brokers with these ids. A broker that is not listed is left out. */
     List<HostPort> brokers(Collection<Integer> ids) {
         return ids.stream().filter(brokers::containsKey).map(brokers::get).toList();
     }

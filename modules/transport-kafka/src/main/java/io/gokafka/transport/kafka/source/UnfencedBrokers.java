@@ -31,7 +31,7 @@ final class UnfencedBrokers {
      *
      * @param first the broker that was asked first
      * @param named the brokers that the first broker names
-     * @param views by each of those that has answered, the brokers that it names
+     * @param views for each broker that has answered, the brokers that its answer names
      */
     record Survey(HostPort first, List<HostPort> named, Map<HostPort, List<HostPort>> views) {
         List<HostPort> answering() {
