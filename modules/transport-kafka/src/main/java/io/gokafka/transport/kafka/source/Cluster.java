@@ -119,11 +119,12 @@ final class Cluster {
 
     /** The answers of the unfenced brokers, which may differ. None where one broker can be shown to be current. */
     <T> List<T> unconfirmedAnswers(Connections.Exchange<T> exchange) {
-        return anyBroker(first -> connections.use(first, broker -> broker.serves(ReadRequest.DESCRIBE_QUORUM))
-                ? List.of()
-                : unfenced.survey(first).unfenced().stream()
-                        .map(broker -> connections.use(broker, exchange))
-                        .toList());
+        return anyBroker(
+                first -> connections.use(first, MetadataOffsets::offsetOf).isPresent()
+                        ? List.of()
+                        : unfenced.survey(first).unfenced().stream()
+                                .map(broker -> connections.use(broker, exchange))
+                                .toList());
     }
 
     /** For a source whose brokers cannot confirm their metadata. Later calls and new readers begin with the broker that was found. */

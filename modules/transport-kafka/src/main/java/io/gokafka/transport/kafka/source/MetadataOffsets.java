@@ -157,7 +157,7 @@ final class MetadataOffsets {
     }
 
     /** With ZooKeeper, and at gokafka, the epoch of the features is no offset. */
-    private static OptionalLong offsetOf(BrokerConnection broker) throws IOException {
+    static OptionalLong offsetOf(BrokerConnection broker) throws IOException {
         if (!broker.serves(ReadRequest.DESCRIBE_QUORUM) || !broker.serves(ReadRequest.FEATURES)) {
             return OptionalLong.empty();
         }
