@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /**
  * Where the features of one broker add their parts, and from where the kernel takes them.
@@ -27,6 +28,7 @@ public final class FeatureContext {
     private final List<Worker> jobs = new ArrayList<>();
     private final List<HttpRoutes> routes = new ArrayList<>();
     private final List<FeatureMetrics> metrics = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<String>>> warnings = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Object> services = new HashMap<>();
     private final Set<Class<?>> missed = new HashSet<>();
 
@@ -78,6 +80,20 @@ public final class FeatureContext {
     /** The metrics of all features, also of those that are installed later. A feature may keep this list. */
     public List<FeatureMetrics> metrics() {
         return Collections.unmodifiableList(metrics);
+    }
+
+    /**
+     * Adds warnings about this broker to {@code gokafka status} and the console.
+     *
+     * @param source gives the present warnings, each with its remedy. Several threads call the source, which must not wait
+     */
+    public void addWarnings(Supplier<List<String>> source) {
+        warnings.add(source);
+    }
+
+    /** Gives the present warnings of all sources, also of the sources that are added later. A feature may keep this object. */
+    public Supplier<List<String>> warnings() {
+        return () -> warnings.stream().flatMap(source -> source.get().stream()).toList();
     }
 
     /**

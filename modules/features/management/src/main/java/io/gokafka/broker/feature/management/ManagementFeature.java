@@ -124,6 +124,7 @@ public final class ManagementFeature implements BrokerFeature {
                     context.find(LostBrokersInService.class).orElse(Set::of),
                     () -> Optional.of(kernel.metadata().image().level())
                             .filter(_ -> settings.get(IdentityKeys.HOLD_FEATURE_LEVEL)),
+                    context.warnings(),
                     clock);
             Surveyor surveyor = new Surveyor(
                     new Surveyor.Sources(

@@ -38,6 +38,7 @@ public final class LocalUsage {
     private final BrokerSecurity security;
     private final LostBrokersInService lost;
     private final Supplier<Optional<FeatureLevel>> heldLevel;
+    private final Supplier<List<String>> otherWarnings;
     private final InstantSource clock;
 
     /** Takes where the figures come from. */
@@ -51,7 +52,9 @@ public final class LocalUsage {
             BrokerSecurity security,
             LostBrokersInService lost,
             Supplier<Optional<FeatureLevel>> heldLevel,
+            Supplier<List<String>> otherWarnings,
             InstantSource clock) {
+        this.otherWarnings = otherWarnings;
         this.heldLevel = heldLevel;
         this.lost = lost;
         this.version = version;
@@ -134,6 +137,7 @@ public final class LocalUsage {
                         level -> warnings.add(
                                 "It holds the feature level at " + level.number()
                                         + ", so the features of higher levels are off. Finish the upgrade by 'gokafka brokers raise-level'."));
+        warnings.addAll(otherWarnings.get());
         return warnings;
     }
 }
