@@ -22,6 +22,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.offline;
 
     // What every feature may use. No API for programs: these packages may change in any version.
+    exports io.gokafka.broker.clock;
     exports io.gokafka.broker.extension;
     exports io.gokafka.broker.http;
     exports io.gokafka.broker.thread;

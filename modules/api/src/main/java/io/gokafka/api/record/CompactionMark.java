@@ -37,13 +37,13 @@ public record CompactionMark(long upTo, long tombstonesBelow, long producersFrom
                 Math.min(upTo, offset), Math.min(tombstonesBelow, offset), Math.min(producersFrom, offset), time);
     }
 
-    /** What this mark and an earlier one come to together. */
+    /** What this mark and an earlier one come to together. The time is this mark's, because the earlier mark's clock may have been ahead. */
     public CompactionMark after(CompactionMark earlier) {
         return new CompactionMark(
                 Math.max(upTo, earlier.upTo),
                 Math.max(tombstonesBelow, earlier.tombstonesBelow),
                 Math.max(producersFrom, earlier.producersFrom),
-                Math.max(time, earlier.time));
+                time);
     }
 
     /** As a batch, which takes no offset itself. */

@@ -54,6 +54,7 @@ public sealed interface Request<R extends Response>
                 DescribeFounding,
                 DescribeGroup,
                 DescribeLeaders,
+                DescribeClock,
                 DescribeLinks,
                 DescribeLogs,
                 DescribeNewTopicConfig,

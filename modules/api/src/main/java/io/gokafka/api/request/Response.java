@@ -53,6 +53,7 @@ public sealed interface Response
                 DescribeFounding.Result,
                 DescribeGroup.Result,
                 DescribeLeaders.Result,
+                DescribeClock.Result,
                 DescribeLinks.Result,
                 DescribeLogs.Result,
                 DescribeNewTopicConfig.Result,

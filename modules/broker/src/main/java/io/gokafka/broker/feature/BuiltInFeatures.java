@@ -23,9 +23,9 @@ public final class BuiltInFeatures {
         return List.of(
                 new SchemaFeature(),
                 new ValidationFeature(),
-                new TransactionFeature(CoordinatorClock.system()),
-                new GroupFeature(CoordinatorClock.system()),
-                new ShareFeature(CoordinatorClock.system()),
+                new TransactionFeature(CoordinatorClock::of),
+                new GroupFeature(CoordinatorClock::of),
+                new ShareFeature(CoordinatorClock::of),
                 new BalanceFeature(),
                 new LinksFeature(),
                 new BackupsFeature(),

@@ -10,6 +10,8 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.Transport;
+import io.gokafka.broker.clock.BrokerClock;
+import io.gokafka.broker.clock.ClusterClock;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.IdentityKeys;
@@ -77,7 +79,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,7 @@ final class BrokerCore implements AutoCloseable {
     private final DiskSpace space;
     private final ClusterMetadata metadata;
     private final Peers peers;
+    private final ClusterClock clock;
     private final BrokerSecurity security;
     private final TopicIndex topics;
     private final ClientTransport connections;
@@ -124,7 +126,9 @@ final class BrokerCore implements AutoCloseable {
             List<Transport> transports,
             RequestRouter router,
             TopicIndex topics,
-            BrokerSecurity security) {
+            BrokerSecurity security,
+            ClusterClock clock) {
+        this.clock = clock;
         this.security = security;
         this.topics = topics;
         this.admission = admission;
@@ -138,11 +142,11 @@ final class BrokerCore implements AutoCloseable {
         setAside.deleteUnfinished();
         this.storage = new GuardedStorage(
                 unguarded,
-                new CutRecords(setAside, plugins.settings().get(IntegrityKeys.SET_ASIDE_BYTES), InstantSource.system()),
+                new CutRecords(setAside, plugins.settings().get(IntegrityKeys.SET_ASIDE_BYTES), clock),
                 writes);
         this.consensus = consensus;
         this.router = router;
-        this.repairs = new Repairs(storage, InstantSource.system(), storage::keepEnd);
+        this.repairs = new Repairs(storage, BrokerClock.steady(), storage::keepEnd);
         this.space = new DiskSpace(
                 config.dataDirectory().toString(),
                 DiskSpace.Probe.of(config.dataDirectory()),
@@ -156,7 +160,7 @@ final class BrokerCore implements AutoCloseable {
                         consensus,
                         config.topics(),
                         DynamicSettings.topicDefaults(config).retention(),
-                        InstantSource.system()));
+                        clock));
         this.peers = new Peers(plugins.betweenBrokers().name(), connections, own.callable(metadata));
         topics.follow(metadata::image);
         security.follow(metadata::image);
@@ -188,7 +192,7 @@ final class BrokerCore implements AutoCloseable {
         ThrottleUpdates.start(
                 config.id(), metadata, consensus, plugins.settings().get(LimitKeys.MOVE_RATE));
 
-        KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router);
+        KernelServices kernel = KernelServices.of(version, cluster, peers, space, security, router, clock);
         parts.add("leader reports", kernel.reports());
         parts.add(
                 "member contacts",
@@ -212,6 +216,8 @@ final class BrokerCore implements AutoCloseable {
         installed.provide(LocalResources.class, new LocalResources(directory.path(), plugins.sources()));
         installed.provide(SchemaFormats.class, plugins.schemaFormats());
         installed.provide(ObjectStores.class, plugins.objectStores());
+        ClockJobs clocks = new ClockJobs(clock, kernel, consensus, admission.calls());
+        clocks.install(installed, directory.path(), running.ready());
         features.install(installed);
         LostBrokerRequests.refuse(kernel);
 
@@ -224,7 +230,7 @@ final class BrokerCore implements AutoCloseable {
             parts.add(job.name(), job);
         }
         status.serve(installed.routes());
-        register(directory, endpoints, kernel, status, running, lost);
+        register(directory, endpoints, kernel, status, running, lost, clocks);
     }
 
     private void openMetadata(DataDirectory directory, RunningBroker running) {
@@ -253,7 +259,7 @@ final class BrokerCore implements AutoCloseable {
                 new CurrentLimits(config.id(), () -> metadata.image().brokerConfigs());
         TopicConfig defaults = DynamicSettings.topicDefaults(config);
         PartitionServices services = new PartitionServices(
-                InstantSource.system(),
+                clock,
                 consensus::reachable,
                 () -> limits.get()
                         .producerExpiration()
@@ -318,12 +324,7 @@ final class BrokerCore implements AutoCloseable {
                 new FullDisks(config.id(), disks, consensus, this::replicas, hosted, kernel.partitionLeaders(), space);
         parts.add("full disks", Worker.start("full-disks", DISK_LOOK, full::pass));
         SetAsideUpkeep upkeep = new SetAsideUpkeep(
-                setAside,
-                host,
-                disks,
-                space,
-                plugins.settings().get(IntegrityKeys.SET_ASIDE_BYTES),
-                InstantSource.system());
+                setAside, host, disks, space, plugins.settings().get(IntegrityKeys.SET_ASIDE_BYTES), clock);
         Worker worker = parts.add(
                 "set aside",
                 Worker.start("set-aside", SetAsideUpkeep.INTERVAL, () -> upkeep.pass(metadata.isOfThisLife())));
@@ -345,7 +346,8 @@ final class BrokerCore implements AutoCloseable {
             KernelServices kernel,
             StatusView status,
             RunningBroker running,
-            Optional<LostBrokerWatch> lost) {
+            Optional<LostBrokerWatch> lost,
+            ClockJobs clocks) {
         Membership membership = parts.add(
                 "membership",
                 new Membership(
@@ -368,6 +370,7 @@ final class BrokerCore implements AutoCloseable {
                 running.fail(fault);
             } else if (admission.allowsService(
                     MemberContacts.addresses(metadata.image().brokers(), peers.transport()))) {
+                clocks.compareIfUnknown();
                 router.open(kernel.failures());
                 status.set(new Readiness.Ready());
                 running.ready().complete(null);
@@ -377,12 +380,7 @@ final class BrokerCore implements AutoCloseable {
 
     private LostBrokerWatch watch(LostBrokers lost, OtherClusters others) {
         LostBrokerWatch watch = new LostBrokerWatch(
-                lost,
-                identity.clusterId(),
-                metadata::image,
-                peers.transport(),
-                new Inquiry(connections),
-                InstantSource.system());
+                lost, identity.clusterId(), metadata::image, peers.transport(), new Inquiry(connections), clock);
         parts.add("lost brokers", Worker.start("lost-brokers", LostBrokerWatch.INTERVAL, () -> {
             if (watch.look()) {
                 others.answered();

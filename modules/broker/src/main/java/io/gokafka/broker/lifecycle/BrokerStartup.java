@@ -8,6 +8,7 @@ import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Durability;
+import io.gokafka.api.request.DescribeClock;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
@@ -21,6 +22,7 @@ import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.api.transport.TransportException;
 import io.gokafka.api.transport.TransportProvider;
+import io.gokafka.broker.clock.ClusterClock;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
@@ -58,6 +60,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +78,7 @@ public final class BrokerStartup {
     private final List<BrokerFeature> features;
     private final PeerAnswers answers;
     private final Closer parts = new Closer();
+    private final ClusterClock clock = new ClusterClock(InstantSource.system(), System::nanoTime);
     private final RequestRouter router = new RequestRouter();
     private final TopicIndex topics = new TopicIndex();
     private final Map<String, HostPort> endpoints = new LinkedHashMap<>();
@@ -127,6 +131,7 @@ public final class BrokerStartup {
         FeatureList instances = FeatureList.create(features, plugins.settings(), topics);
         directory.identity().ifPresent(known -> announce(directory, known));
         answers.addTo(router);
+        router.addEarly(DescribeClock.class, (_, _) -> CompletableFuture.completedFuture(clock.describe(self)));
         FormerPeers formerPeers = parts.add("former peers", formerPeers(directory, security.ports()));
         listen(status, security, instances);
         BrokerInfo info = new BrokerInfo(self, 0, endpoints, true);
@@ -150,8 +155,8 @@ public final class BrokerStartup {
         beginHistory(directory, identity, storage);
         Consensus consensus = parts.add("consensus", instances.watch(startConsensus(identity, security.ports())));
 
-        BrokerCore core =
-                new BrokerCore(config, plugins, admission, storage, consensus, transports, router, topics, security);
+        BrokerCore core = new BrokerCore(
+                config, plugins, admission, storage, consensus, transports, router, topics, security, clock);
         parts.add("core", core);
         directory.store(identity); // of a new cluster only now: a start that has failed by here founds none
         directory.forgetId();

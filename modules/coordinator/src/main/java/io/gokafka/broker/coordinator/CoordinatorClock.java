@@ -1,5 +1,7 @@
 package io.gokafka.broker.coordinator;
 
+import io.gokafka.broker.clock.BrokerClock;
+import io.gokafka.broker.request.KernelServices;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
@@ -16,6 +18,16 @@ public record CoordinatorClock(InstantSource wall, LongSupplier nanos) {
     /** The machine's clocks. */
     public static CoordinatorClock system() {
         return new CoordinatorClock(InstantSource.system(), System::nanoTime);
+    }
+
+    /** The time of day that the brokers agree on, and the machine's steady clock. */
+    public static CoordinatorClock of(KernelServices kernel) {
+        return new CoordinatorClock(kernel.clock(), System::nanoTime);
+    }
+
+    /** See {@link BrokerClock#isUnusedFor}. */
+    public boolean isUnusedFor(Duration span, long lastUse) {
+        return BrokerClock.of(wall).isUnusedFor(span, lastUse);
     }
 
     /** The time of day, in milliseconds since 1970. */

@@ -37,7 +37,9 @@ public record CompactionHistory(CompactionMark mark, List<Step> steps) {
     public CompactionHistory after(CompactionMark next) {
         CompactionMark together = next.after(mark);
         List<Step> kept = new ArrayList<>(steps);
-        if (together.upTo() > mark.upTo()) {
+        // No earlier decision was made after this one, whatever its clock said.
+        boolean clockWentBack = kept.removeIf(step -> step.time() > together.time());
+        if (clockWentBack || together.upTo() > mark.upTo()) {
             kept.add(new Step(together.upTo(), together.time()));
         }
         long settled = Math.min(together.tombstonesBelow(), together.producersFrom());

@@ -68,7 +68,8 @@ public final class CompactionPolicy {
     public static Optional<CompactionMark> urgent(
             View log, CompactionHistory history, Compaction config, Duration producersKept, long now) {
         long pause = Math.min(URGENT_PAUSE_MILLIS, Math.max(config.tombstoneMillis(), producersKept.toMillis()));
-        if (history.mark().time() > now - pause) {
+        long last = history.mark().time();
+        if (last > now - pause && last < now + pause) { // a mark far in the future comes from a wrong clock
             return Optional.empty();
         }
         long upTo = log.segments().stream()

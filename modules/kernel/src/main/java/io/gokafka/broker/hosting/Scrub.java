@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
@@ -77,7 +78,7 @@ public final class Scrub {
                 replicas,
                 bytesPerSecond,
                 interval,
-                InstantSource.system(),
+                BrokerClock.steady(),
                 random,
                 nanos -> Thread.sleep(Duration.ofNanos(nanos)));
         return Worker.start("scrub", interval.compareTo(LOOK) < 0 ? interval : LOOK, scrub::pass);

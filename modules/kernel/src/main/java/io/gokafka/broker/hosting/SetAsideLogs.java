@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.thread.Worker;
@@ -57,7 +58,7 @@ public final class SetAsideLogs {
      * @param replicas the replicas that are open now
      */
     public static Worker start(Storage storage, Supplier<Collection<Replica>> replicas, FreeSpace freeSpace) {
-        SetAsideLogs logs = new SetAsideLogs(storage, replicas, freeSpace, InstantSource.system());
+        SetAsideLogs logs = new SetAsideLogs(storage, replicas, freeSpace, BrokerClock.steady());
         return Worker.start("set-aside-logs", INTERVAL, logs::pass);
     }
 

@@ -1,5 +1,6 @@
 package io.gokafka.broker.hosting;
 
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.Replica;
@@ -61,7 +62,7 @@ public final class SetAsideStorage {
      */
     public static Worker start(
             Path place, Supplier<Collection<Replica>> replicas, BooleanSupplier all, FreeSpace freeSpace) {
-        SetAsideStorage storage = new SetAsideStorage(place, replicas, all, freeSpace, InstantSource.system());
+        SetAsideStorage storage = new SetAsideStorage(place, replicas, all, freeSpace, BrokerClock.steady());
         return Worker.start("set-aside-storage", INTERVAL, storage::pass);
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.LogId;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.disk.DiskStates;
 import io.gokafka.broker.offline.LogName;
@@ -48,7 +49,8 @@ public record SetAsideUpkeep(
         long bound = space.hasFreeSpace()
                 ? maxBytes
                 : Math.min(maxBytes, space.figures().total() / DISK_PART);
-        for (Item item : beyondBounds(folder.list(), bound, clock.instant())) {
+        for (Item item : beyondBounds(
+                folder.list(), bound, Instant.ofEpochMilli(BrokerClock.of(clock).reachedMillis()))) {
             folder.delete(item);
             LOG.log(
                     Level.INFO,

@@ -36,7 +36,7 @@ final class CheckedOffsets {
 
     /** The part that begins at an offset. */
     synchronized Part at(long offset, long endOffset) {
-        if (clock.instant().isAfter(since.plus(REMEMBERED))) {
+        if (Math.abs(clock.millis() - since.toEpochMilli()) > REMEMBERED.toMillis()) {
             since = clock.instant();
             appendedFrom = endOffset;
             ranges.clear();

@@ -12,6 +12,7 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.compaction.CompactionHistory;
 import io.gokafka.broker.compaction.CompactionPolicy;
 import io.gokafka.broker.compaction.LogCleaner;
@@ -78,17 +79,29 @@ final class Compaction {
         }
         CompactionHistory history = tracker.compactionHistory();
         if (replica.role() instanceof Role.Leader leader) {
-            next(history, config).ifPresent(mark -> {
+            next(history, config).map(this::stamped).ifPresent(mark -> {
                 LOG.log(Level.INFO, "{0}: to be compacted up to offset {1}", replica.id(), mark.upTo());
                 underway = replica.propose(mark.toBatch(), leader.term()).committed();
             });
         }
     }
 
+    /** While the time is in doubt, a mark is decided by the earlier time. The age of its tombstones counts from the later time. */
+    private CompactionMark stamped(CompactionMark mark) {
+        return new CompactionMark(
+                mark.upTo(),
+                mark.tombstonesBelow(),
+                mark.producersFrom(),
+                services.clock().millis());
+    }
+
     private Optional<CompactionMark> next(CompactionHistory history, TopicConfig config) {
         long marked = history.mark().upTo();
         Duration producersKept = services.producerExpiration().get();
-        long now = services.clock().millis();
+        long now = services.clock().reachedMillis();
+        if (now == BrokerClock.UNKNOWN) {
+            return Optional.empty();
+        }
         Optional<CompactionMark> usual = lastIndexBelow(marked) > compacted()
                 ? Optional.empty()
                 : CompactionPolicy.next(view(marked), history, config.effectiveCompaction(now), producersKept, now);

@@ -4,6 +4,7 @@ import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.clock.BrokerClock;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -49,7 +50,7 @@ final class DeliveryDelay {
 
     private final Replica replica;
     private final LongSupplier logStart;
-    private final InstantSource clock;
+    private final BrokerClock clock;
 
     /** Null while the topic has no delay. */
     private final AtomicReference<@Nullable Progress> progress = new AtomicReference<>();
@@ -57,7 +58,7 @@ final class DeliveryDelay {
     DeliveryDelay(Replica replica, LongSupplier logStart, InstantSource clock) {
         this.replica = replica;
         this.logStart = logStart;
-        this.clock = clock;
+        this.clock = BrokerClock.of(clock);
     }
 
     /** Sets the delay in milliseconds, or 0 for none, and wakes the waiting readers if the delay has changed. */
@@ -85,14 +86,17 @@ final class DeliveryDelay {
             return Long.MAX_VALUE;
         }
         Progress now = advance(known);
-        long millis = now.offset() > known.offset() ? 0 : now.nextAt() - clock.millis();
+        long millis = now.offset() > known.offset() ? 0 : now.nextAt() - clock.reachedMillis();
         return TimeUnit.MILLISECONDS.toNanos(Math.clamp(millis, 0, LONGEST_SLEEP_MILLIS));
     }
 
     private Progress advance(Progress known) {
         long committed = replica.highWatermark().offset(); // before the clock: these records are older than `now`
-        long now = clock.millis();
-        if (now < known.nextAt() && !known.clockWentBack(now)) {
+        long now = clock.reachedMillis();
+        if (now == BrokerClock.UNKNOWN) {
+            return new Progress(known.delay(), known.offset(), now + LONGEST_SLEEP_MILLIS, known.offset());
+        }
+        if (now < known.nextAt() && !known.clockWentBack(clock.millis())) {
             return known;
         }
         long due = now < known.nextAt() ? known.offset() : known.nextUpTo();
@@ -133,7 +137,8 @@ final class DeliveryDelay {
                 return Progress.at(delay, committed);
             }
             if (here.takesOffsets() && here.maxTimestamp() > youngestDue) {
-                return heldBack(delay, Math.max(offset, here.baseOffset()), here.maxTimestamp(), committed, now);
+                return heldBack(
+                        delay, Math.max(offset, here.baseOffset()), here.maxTimestamp(), committed, clock.millis());
             }
             offset = here.nextOffset();
             entry = log.entryAtIndex(here.nextIndex());

@@ -219,7 +219,7 @@ public final class Partition implements HostedPartition {
      * producers.
      */
     public void maintain() {
-        tracker.forgetSilent(services.clock().millis(), producerExpiration());
+        tracker.forgetSilent(services.clock().reachedMillis(), producerExpiration());
         TopicConfig topic = config;
         long due = dueOffset(); // on followers too, so that a new leader knows which records were due already
         if (topic.cleanup().deletes() && !copy.isReadOnly()) { // a copy starts where its source starts

@@ -1,6 +1,7 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.tier.TieredReads;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
  * @param tiers reads from tiered storage
  */
 public record PartitionServices(
-        InstantSource clock,
+        BrokerClock clock,
         Supplier<Set<BrokerId>> reachable,
         Supplier<Duration> producerExpiration,
         Background background,
@@ -42,7 +43,7 @@ public record PartitionServices(
             TransactionCheck transactions,
             TableBudget tables) {
         this(
-                clock,
+                BrokerClock.of(clock),
                 reachable,
                 () -> producerExpiration,
                 background,

@@ -8,10 +8,10 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogSegment;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,7 @@ final class RecordDeletion {
 
     private final Replica replica;
     private final StateTracker tracker;
-    private final InstantSource clock;
+    private final BrokerClock clock;
     private final Background background;
     private final AtomicLong deletableBelow = new AtomicLong();
     private volatile CompletableFuture<Long> underway = CompletableFuture.completedFuture(0L);
@@ -101,7 +101,7 @@ final class RecordDeletion {
 
     /** The offset below which local retention lets records leave the disks; no record from {@code limit} on. {@code due} is the first delayed offset. */
     long localStart(TopicConfig topic, long due, long limit) {
-        long now = clock.millis();
+        long now = clock.reachedMillis();
         List<LogSegment> segments = RetentionRules.withDueBytes(replica.log().segments(), due, topic.timestamps(), now);
         return RetentionRules.start(
                 segments, Math.min(due, limit), topic.effectiveLocalRetention(now), this::hasRecords, now);
@@ -117,7 +117,7 @@ final class RecordDeletion {
             return;
         }
         long start = tracker.logStart();
-        long now = clock.millis();
+        long now = clock.reachedMillis();
         List<LogSegment> segments = RetentionRules.withDueBytes(
                 TierSegments.all(tracker.tier(), replica.log().segments()), limit, topic.timestamps(), now);
         long newStart = RetentionRules.start(segments, limit, topic.effectiveRetention(now), this::hasRecords, now);

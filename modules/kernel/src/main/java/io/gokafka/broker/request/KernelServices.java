@@ -1,6 +1,7 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.InternalTopics;
@@ -23,6 +24,7 @@ import io.gokafka.broker.security.BrokerSecurity;
  * @param reports tells the cluster of the elections that this broker has won
  * @param router answers requests, without a check of rights
  * @param failures turns exceptions into the errors that clients know
+ * @param clock the time of day that the brokers agree on
  */
 public record KernelServices(
         BrokerId self,
@@ -39,7 +41,8 @@ public record KernelServices(
         InternalTopics internalTopics,
         TopicCreation topicCreation,
         ProducerIds producerIds,
-        Failures failures) {
+        Failures failures,
+        BrokerClock clock) {
     /** Makes the parts that depend only on these. The caller closes {@link #reports}. */
     public static KernelServices of(
             String version,
@@ -47,7 +50,8 @@ public record KernelServices(
             Peers peers,
             DiskSpace space,
             BrokerSecurity security,
-            RequestRouter router) {
+            RequestRouter router,
+            BrokerClock clock) {
         BrokerId self = directory.self();
         ClusterMetadata metadata = directory.metadata();
         HostedPartitions hosted = directory.hosted();
@@ -68,7 +72,8 @@ public record KernelServices(
                 internalTopics,
                 new TopicCreation(metadata, leader, directory, internalTopics),
                 new ProducerIds(metadata, leader),
-                new Failures(directory));
+                new Failures(directory),
+                clock);
     }
 
     /** Calls this broker and other brokers. */

@@ -36,7 +36,7 @@ final class CompactionHistoryTest {
 
     @Test
     void noMarkTakesBackWhatAnEarlierOneHasSaid() {
-        CompactionHistory history = of(mark(20, 10, 200), mark(15, 5, 100));
+        CompactionHistory history = of(mark(20, 10, 200), mark(15, 5, 200));
         assertEquals(mark(20, 10, 200), history.mark());
         assertEquals(List.of(new CompactionHistory.Step(20, 200)), history.steps());
         assertEquals(20, history.coveredAt(200));

@@ -133,6 +133,15 @@ final class CompactionPolicyTest {
     void aClockThatIsBehindTakesNothingBack() {
         history = history.after(new CompactionMark(10, 9, 8, NOW + 9000));
         ratio = 0;
-        assertEquals(new CompactionMark(30, 9, 8, NOW + 9000), next(5, 5, 5, 5).orElseThrow());
+        assertEquals(new CompactionMark(30, 9, 8, NOW), next(5, 5, 5, 5).orElseThrow());
+    }
+
+    @Test
+    void aMarkOfAClockThatWasAYearAheadKeepsNoTombstones() {
+        marked(10, NOW + Duration.ofDays(365).toMillis());
+        marked(20, NOW - 1001);
+        ratio = 0;
+
+        assertEquals(new CompactionMark(30, 20, 20, NOW), next(5, 5, 5, 5).orElseThrow());
     }
 }

@@ -25,6 +25,7 @@ import io.gokafka.api.storage.Storage;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.FetchWatch;
 import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.BrokerKeys;
 import io.gokafka.broker.config.BrokerSettings;
@@ -182,7 +183,8 @@ public final class BrokerWorld implements AutoCloseable {
                 peers,
                 new DiskSpace("test", DiskSpace.Probe.of(WORKING_DIRECTORY), 0),
                 new BrokerSecurity(SETTINGS, router::isOpen, InstantSource.system()),
-                router);
+                router,
+                BrokerClock.of(InstantSource.system()));
         reports = kernel.reports();
         internalTopics = kernel.internalTopics();
         RequestHandlers.add(

@@ -11,6 +11,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.Storage;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.FakeFreeSpace;
 import io.gokafka.broker.fake.FakeGroup;
@@ -46,6 +47,7 @@ final class PartitionWorld implements AutoCloseable {
     private volatile Instant now = Instant.ofEpochMilli(TestBatches.TIME);
     private volatile Set<BrokerId> reachable = Set.of(SELF, OTHER);
     private volatile boolean skipsPauses;
+    private volatile BrokerClock clock = () -> now;
     final FakeFreeSpace freeSpace = new FakeFreeSpace();
     private final PartitionServices services;
     private TopicConfig config = DEFAULTS;
@@ -92,7 +94,7 @@ final class PartitionWorld implements AutoCloseable {
             TableBudget tables,
             SchemaCheck schemas) {
         this.services = new PartitionServices(
-                () -> now,
+                new ChosenClock(),
                 () -> reachable,
                 () -> FORGOTTEN_AFTER,
                 new Hurried(),
@@ -162,6 +164,23 @@ final class PartitionWorld implements AutoCloseable {
     void configure(Map<String, String> settings) {
         config = TopicConfig.of(settings, DEFAULTS);
         partition.reconfigure(config);
+    }
+
+    /** The partition goes by this clock instead of {@link #now}. */
+    void goBy(BrokerClock chosen) {
+        clock = chosen;
+    }
+
+    private final class ChosenClock implements BrokerClock {
+        @Override
+        public Instant instant() {
+            return clock.instant();
+        }
+
+        @Override
+        public long reachedMillis() {
+            return clock.reachedMillis();
+        }
     }
 
     long now() {

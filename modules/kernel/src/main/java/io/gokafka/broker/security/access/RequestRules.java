@@ -30,6 +30,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeBrokerConfig;
+import io.gokafka.api.request.DescribeClock;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeLeaders;
@@ -113,7 +114,7 @@ record RequestRules(TopicRules topics, FeatureRules features) {
             case AlterAcls r -> alter(r, who);
             case AlterUser r -> who.changeSecurity(r, Changes.of(r));
             case JoinCluster r -> who.mustBeBroker().change(cluster(CLUSTER_ACTION), r);
-            case DescribeFounding _, ContactBroker _, DescribeLeaders _ ->
+            case DescribeFounding _, ContactBroker _, DescribeLeaders _, DescribeClock _ ->
                 who.mustBeBroker().ask(request);
             case ReportLeaders r -> who.mustBeBroker().ask(r);
             case ImportState r -> who.mustBeBroker().ask(r);

@@ -50,7 +50,7 @@ public final class BackupsFeature implements BrokerFeature {
 
     private static void install(FeatureContext context, BackupSettings settings) {
         ClusterCaller cluster = context.kernel().caller();
-        InstantSource clock = InstantSource.system();
+        InstantSource clock = context.kernel().clock();
         BackupSchedule schedule = settings.schedule();
         Archives archives = new Archives(
                 context.find(ObjectStores.class).orElseThrow(),

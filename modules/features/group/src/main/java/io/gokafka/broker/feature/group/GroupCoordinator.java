@@ -131,7 +131,13 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.classicRequests =
                 new ClassicRequests(writer, members, new Leaving(membership, migration), sessions, clock, uniqueness);
         this.maintenance = new Maintenance(
-                writer, membership, migration, new OffsetUpkeep(topics, settings, checks), sessions, clock, timeouts);
+                writer,
+                membership,
+                migration,
+                new OffsetUpkeep(topics, settings, checks, clock),
+                sessions,
+                clock,
+                timeouts);
         this.shares = new ShareMembership(
                 writer,
                 new ShareDecisions(topics, settings.share().maxMembers(), clock),

@@ -32,17 +32,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Consumer groups with their committed offsets, and the membership of share groups.
  * Offsets can be committed in transactions when the broker has the transaction feature too.
  *
- * @param clock the time of the coordinators
+ * @param clocks gives the time of the coordinators
  */
-public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
+public record GroupFeature(Function<KernelServices, CoordinatorClock> clocks) implements BrokerFeature {
     private static final Duration HANGING_OFFSETS_INTERVAL = Duration.ofSeconds(5);
     private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** With a clock that does not depend on the broker. */
+    public GroupFeature(CoordinatorClock clock) {
+        this(_ -> clock);
+    }
 
     @Override
     public List<ConfigKey<?>> settings() {
@@ -68,6 +74,7 @@ public record GroupFeature(CoordinatorClock clock) implements BrokerFeature {
 
     private void install(FeatureContext context, Settings settings, GroupSettings own) {
         KernelServices kernel = context.kernel();
+        CoordinatorClock clock = clocks.apply(kernel);
         GroupServices services = new GroupServices(
                 own,
                 group -> kernel.metadata().latest().image().groupConfigs().getOrDefault(group, Map.of()),

@@ -47,7 +47,8 @@ record OffsetRemoval(Topics topics, ClassicCoordinator classic) {
         return new Outcome<>(changes, new DeleteOffsets.Result(failures));
     }
 
-    private Predicate<String> topicsRead(Group group) {
+    /** The topics that members subscribe to. Throws {@code GROUP_NOT_EMPTY} when the members are no consumers. */
+    Predicate<String> topicsRead(Group group) {
         Optional<ClassicGeneration> generation = group.members().isEmpty() ? classic.current(group) : Optional.empty();
         if (generation.filter(g -> !g.members().isEmpty()).isPresent()) {
             return topicsRead(group.name(), generation.get());

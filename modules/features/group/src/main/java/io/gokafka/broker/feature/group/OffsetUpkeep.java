@@ -2,7 +2,9 @@ package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.RedriveProgress;
+import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import io.gokafka.broker.feature.group.config.GroupSettings;
@@ -16,13 +18,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Which offsets, and groups, are kept no longer: functions of the group's state and the topics. Those of a topic that was deleted
  * go, those that nobody has used for the retention go, and a group goes with its last one. Partitions whose offsets wait for the end of a
  * transaction are left alone until then.
  */
-record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) {
+record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks, CoordinatorClock clock) {
     /** How long a group without members and offsets is still described as empty: so often Kafka looks for such by default. */
     static final Duration HUSK_KEPT = Duration.ofMinutes(10);
 
@@ -31,17 +35,17 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
 
     /** Whether {@link #run} has something to do. */
     boolean isDue(Group group, long now) {
-        return isHusk(group, now)
-                || !obsolete(group, now).isEmpty()
+        return isHusk(group)
+                || !obsolete(group).isEmpty()
                 || !unnoted(group, now).isEmpty();
     }
 
     /** Takes a step; the answer is whether nothing more is left to do. */
     Outcome<Boolean> run(Group group, long now) {
-        if (isHusk(group, now)) {
+        if (isHusk(group)) {
             return new Outcome<>(OffsetDecisions.removalOfEmpty(group), true);
         }
-        List<TopicPartition> obsolete = obsolete(group, now);
+        List<TopicPartition> obsolete = obsolete(group);
         if (!obsolete.isEmpty()) {
             Outcome<Boolean> removal = OffsetDecisions.removal(group, obsolete);
             return new Outcome<>(removal.changes(), false);
@@ -51,30 +55,53 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks) 
     }
 
     /** A group of which nothing is left but that there was one; people see it for some time. */
-    private boolean isHusk(Group group, long now) {
+    private boolean isHusk(Group group) {
         return !checks.hasMembers(group)
                 && group.partitions().isEmpty()
                 && (group.classic().isPresent() || !group.header().equals(GroupHeader.NONE))
-                && emptySince(group) + HUSK_KEPT.toMillis() <= now;
+                && clock.isUnusedFor(HUSK_KEPT, emptySince(group));
     }
 
     /**
      * The offsets of deleted topics, and those that are kept no longer. A group that never had members was in use when it
      * last committed, another one when the last member left as well (KIP-211).
      */
-    private List<TopicPartition> obsolete(Group group, long now) {
-        // Without its progress, the next redrive would send all dead letters a second time.
-        boolean inUse = checks.hasMembers(group) || RedriveProgress.isKeptBy(group.name());
+    private List<TopicPartition> obsolete(Group group) {
+        Predicate<String> inUse = topicsInUse(group);
         long emptySince = emptySince(group);
-        long kept = settings.offsetsRetention().toMillis();
+        Duration kept = settings.offsetsRetention();
         return group.offsets().entrySet().stream()
                 .filter(e -> !group.pending().has(e.getKey()))
                 .filter(e -> topics.isGone(e.getValue())
-                        || (!inUse
-                                && Math.max(e.getValue().offset().commitTime(), emptySince) + kept <= now
+                        || (!inUse.test(e.getKey().topic())
+                                && clock.isUnusedFor(
+                                        kept, Math.max(e.getValue().offset().commitTime(), emptySince))
                                 && !followsSource(e.getKey(), e.getValue())))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** A group with members keeps the offsets of the topics that a member subscribes to (KIP-496), and all offsets while those topics are unknown. */
+    private Predicate<String> topicsInUse(Group group) {
+        // Without its progress, the next redrive would send all dead letters a second time.
+        if (RedriveProgress.isKeptBy(group.name())) {
+            return _ -> true;
+        }
+        if (!checks.hasMembers(group)) {
+            return _ -> false;
+        }
+        if (group.members().isEmpty() && !isStableGroupOfConsumers(group)) {
+            return _ -> true;
+        }
+        // A pattern may match a topic that this broker has not heard of yet.
+        Set<String> known = topics.names();
+        return new OffsetRemoval(topics, checks.classic()).topicsRead(group).or(topic -> !known.contains(topic));
+    }
+
+    private boolean isStableGroupOfConsumers(Group group) {
+        ClassicCoordinator classic = checks.classic();
+        return classic.state(group).equals(Optional.of(GroupState.STABLE))
+                && classic.current(group).map(ClassicGeneration::protocolType).equals(Optional.of(Upgrade.CONSUMER));
     }
 
     /** The group of a copied topic is in use at the source, however long the source is away. */

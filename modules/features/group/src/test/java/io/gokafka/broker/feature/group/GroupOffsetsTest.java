@@ -260,7 +260,7 @@ final class GroupOffsetsTest {
     }
 
     @Test
-    void offsetsOfAGroupWithMembersNeverExpire() {
+    void offsetsOfASubscribedTopicNeverExpire() {
         SimulatedMember member = new SimulatedMember(world, "a", List.of("t"), false);
         member.heartbeat();
         result(world.commit(member("a", 1), ZERO, 5));

@@ -111,7 +111,7 @@ public final class ManagementFeature implements BrokerFeature {
         public void install(FeatureContext context) {
             KernelServices kernel = context.kernel();
             BrokerSecurity security = kernel.security();
-            InstantSource clock = InstantSource.system();
+            InstantSource clock = context.kernel().clock();
             GroupUsage groups = context.find(GroupUsage.class).orElse(List::of);
             LocalUsage usage = new LocalUsage(
                     kernel.version(),

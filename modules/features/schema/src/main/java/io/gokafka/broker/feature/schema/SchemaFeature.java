@@ -27,7 +27,6 @@ import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transfer.FeatureState;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -78,7 +77,7 @@ public final class SchemaFeature implements BrokerFeature {
                     parser.join(),
                     capacity,
                     () -> recoveries + uncleanElections(kernel.hosted()),
-                    InstantSource.system(),
+                    kernel.clock(),
                     System::nanoTime);
             RegistryLeader leader = new RegistryLeader(kernel);
             KnownSchemas known = new KnownSchemas(kernel.hosted(), leader, System::nanoTime);

@@ -28,14 +28,15 @@ import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The records of share groups: sessions, locks, acknowledgements, their stored state, and dead letters. The group feature has the members and the
  * settings of share groups; without it this feature adds nothing.
  *
- * @param clock the time of locks and pauses
+ * @param clocks gives the time of locks and pauses
  */
-public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
+public record ShareFeature(Function<KernelServices, CoordinatorClock> clocks) implements BrokerFeature {
     private static final ConfigKey<Integer> TOPIC_PARTITIONS = ConfigKey.integer(
             "share-topic-partitions",
             8,
@@ -47,6 +48,11 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
     public static final List<ConfigKey<?>> KEYS = List.of(TOPIC_PARTITIONS);
 
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+
+    /** With a clock that does not depend on the broker. */
+    public ShareFeature(CoordinatorClock clock) {
+        this(_ -> clock);
+    }
 
     @Override
     public List<ConfigKey<?>> settings() {
@@ -72,7 +78,8 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
 
     private void install(FeatureContext context, ShareGroups groups, ShareSettings settings, int partitions) {
         KernelServices kernel = context.kernel();
-        CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel);
+        CoordinatorClock clock = clocks.apply(kernel);
+        CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel, clock);
         context.addInternalTopic(new InternalTopic(
                 ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.QUEUES, coordinators::open));
         ShareServices services =
@@ -120,7 +127,7 @@ public record ShareFeature(CoordinatorClock clock) implements BrokerFeature {
     }
 
     /** These coordinators need no ticks. */
-    private CoordinatorRuntime<ShareCoordinator> coordinators(KernelServices kernel) {
+    private CoordinatorRuntime<ShareCoordinator> coordinators(KernelServices kernel, CoordinatorClock clock) {
         ClusterMetadata metadata = kernel.metadata();
         TopicView topics = new ImageTopics(metadata::latest);
         CoordinatorType<ShareStates, ShareCoordinator> type = new CoordinatorType<>(

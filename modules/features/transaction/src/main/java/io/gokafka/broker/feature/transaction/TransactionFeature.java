@@ -22,16 +22,22 @@ import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
  * The coordinators of transactions, and the delivery of their markers. What a partition itself knows of transactions is in the kernel: markers, open
  * transactions and the last stable offset.
  *
- * @param clock the time of the coordinators
+ * @param clocks gives the time of the coordinators
  */
-public record TransactionFeature(CoordinatorClock clock) implements BrokerFeature {
+public record TransactionFeature(Function<KernelServices, CoordinatorClock> clocks) implements BrokerFeature {
     private static final Duration HANGING_INTERVAL = Duration.ofMinutes(1);
+
+    /** With a clock that does not depend on the broker. */
+    public TransactionFeature(CoordinatorClock clock) {
+        this(_ -> clock);
+    }
 
     @Override
     public List<ConfigKey<?>> settings() {
@@ -58,6 +64,7 @@ public record TransactionFeature(CoordinatorClock clock) implements BrokerFeatur
 
     private void install(FeatureContext context, TransactionSettings settings, int partitions) {
         KernelServices kernel = context.kernel();
+        CoordinatorClock clock = clocks.apply(kernel);
         ClusterMetadata metadata = kernel.metadata();
         MarkerDelivery markers = new MarkerDelivery(
                 kernel.self(), kernel.hosted(), metadata::image, kernel.directory()::leader, kernel.peers());

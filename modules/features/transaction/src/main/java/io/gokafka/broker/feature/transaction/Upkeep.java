@@ -118,7 +118,7 @@ final class Upkeep {
                 }
             } else if (!ends.isTold(producer)) {
                 var _ = ends.tell(producer);
-            } else if (now - producer.lastUse() >= STORED_AFTER.toMillis()) {
+            } else if (Math.abs(now - producer.lastUse()) >= STORED_AFTER.toMillis()) {
                 changes.add(new Change(producer, Optional.of(producer.ended())));
             }
         }
@@ -128,7 +128,7 @@ final class Upkeep {
                         .filter(p -> p.state() == TransactionState.ONGOING)
                         .isEmpty());
         ends.forgetStored(state);
-        expire(state, now, changes);
+        expire(state, changes);
         return changes;
     }
 
@@ -146,14 +146,13 @@ final class Upkeep {
         return now - deadline.nanos >= 0;
     }
 
-    private void expire(TransactionsState state, long now, List<Change> changes) {
+    private void expire(TransactionsState state, List<Change> changes) {
         if (!clock.isPast(nextExpirationCheck)) {
             return;
         }
         nextExpirationCheck = clock.deadline(EXPIRATION_CHECK);
         state.producers().stream()
-                .filter(p -> !p.isOpen()
-                        && now - p.lastUse() >= settings.expiration().toMillis())
+                .filter(p -> !p.isOpen() && clock.isUnusedFor(settings.expiration(), p.lastUse()))
                 .limit(MOST_EXPIRED)
                 .forEach(p -> changes.add(new Change(p, Optional.empty())));
     }

@@ -4,6 +4,7 @@ import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.feature.backups.store.LogObject;
@@ -68,7 +69,9 @@ public final class BackupJob {
         }
         cleanup.leadsIn(term);
         BackupsSet made = cluster.image().backups().made();
-        if (!schedule.isDue(made, parts.clock().millis())) {
+        boolean waitsForClock = BrokerClock.of(parts.clock()).reachedMillis() == BrokerClock.UNKNOWN
+                && made.askedTicket() <= made.answeredTicket();
+        if (waitsForClock || !schedule.isDue(made, parts.clock().millis())) {
             return;
         }
         busy.lockInterruptibly();

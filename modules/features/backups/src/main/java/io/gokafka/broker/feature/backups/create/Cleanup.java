@@ -2,11 +2,13 @@ package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.metadata.ClusterImage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 
 /**
@@ -78,8 +80,11 @@ final class Cleanup {
     }
 
     private void expire(Archive archive, long ownTerm) throws InterruptedException {
+        // The times of the newest backups may come from a clock that nobody has confirmed.
+        Instant reached = Instant.ofEpochMilli(BrokerClock.of(parts.clock()).reachedMillis());
         for (BackupId id : schedule.expired(archive.ids())) {
-            if (!isBeingRestored(id, parts.confirmedIn(ownTerm))) {
+            if (id.time().plus(schedule.retention()).isBefore(reached)
+                    && !isBeingRestored(id, parts.confirmedIn(ownTerm))) {
                 archive.delete(id);
                 LOG.log(Level.INFO, "backup {0} has expired, and is deleted", id);
             }

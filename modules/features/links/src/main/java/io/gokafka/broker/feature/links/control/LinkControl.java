@@ -32,7 +32,6 @@ import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -109,7 +108,7 @@ public final class LinkControl {
                 sources::open,
                 new AtomicLong()::incrementAndGet,
                 System::nanoTime,
-                InstantSource.system(),
+                context.kernel().clock(),
                 settings.get(INTERVAL));
         LinksJob job = new LinksJob(parts);
         Worker worker = Worker.of("links", TICK, job::run);

@@ -18,7 +18,6 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -86,7 +85,7 @@ public final class Copiers implements PartitionCopies {
         Copiers copiers = new Copiers(
                 context.kernel().metadata(),
                 context.kernel().hosted(),
-                new CopyServices(sources, gates, memory, InstantSource.system(), System::nanoTime));
+                new CopyServices(sources, gates, memory, context.kernel().clock(), System::nanoTime));
         context.addJob(copiers.job());
         return copiers;
     }

@@ -10,6 +10,7 @@ import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.source.SourceSettings;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LocalResources;
 import io.gokafka.broker.metadata.LinkSource;
@@ -72,7 +73,7 @@ public final class LinkSources {
     /** Adds the handlers of those requests, and the job that gets missing settings and deletes unused ones. */
     public static LinkSources install(FeatureContext context) {
         LocalResources resources = context.find(LocalResources.class).orElseThrow();
-        LinkSources sources = new LinkSources(context.kernel(), resources, InstantSource.system());
+        LinkSources sources = new LinkSources(context.kernel(), resources, BrokerClock.steady());
         context.requests().addBlocking(ShareSourceSettings.class, sources.exchange::receive);
         context.requests().addBlocking(AskForSourceSettings.class, sources.exchange::supply);
         context.addJob(sources.job);

@@ -1,0 +1,128 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.request.DescribeClock;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.clock.BrokerClock;
+import io.gokafka.broker.clock.ClockWatch;
+import io.gokafka.broker.clock.ClusterClock;
+import io.gokafka.broker.datadir.UptimeFile;
+import io.gokafka.broker.extension.Exposition;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.thread.Worker;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Keeps a broker's {@link ClusterClock} compared with the other members' clocks, and notes the broker's uptime.
+ *
+ * <p>Threading: safe for use by several threads. One worker compares; another worker notes the uptime, which may wait for the disk.
+ */
+final class ClockJobs implements ClockWatch.Members {
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration UPTIME_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** A silent member holds a start up for this long. */
+    private static final Duration FIRST_TIMEOUT = Duration.ofMillis(500);
+
+    /** Bounds the questions of a broker whose clock jumps all the time. */
+    private static final Duration PAUSE_AFTER_JUMP = Duration.ofMillis(50);
+
+    private final ClusterClock clock;
+    private final KernelServices kernel;
+    private final Consensus consensus;
+    private final MemberCalls calls;
+    private final ClockWatch watch;
+    private volatile boolean hasStarted;
+
+    ClockJobs(ClusterClock clock, KernelServices kernel, Consensus consensus, MemberCalls calls) {
+        this.clock = clock;
+        this.kernel = kernel;
+        this.consensus = consensus;
+        this.calls = calls;
+        this.watch = new ClockWatch(clock, this);
+    }
+
+    /** Compares the clocks once, before any partition is opened, and adds the jobs, the warning and the metrics. */
+    void install(FeatureContext context, Path directory, CompletableFuture<?> ready) {
+        compareIfUnknown();
+        hasStarted = true;
+        Worker comparing = Worker.of("clock-watch", WATCH_INTERVAL, () -> {
+            boolean hasJumped = clock.hasJumped();
+            watch.pass();
+            if (hasJumped) {
+                Thread.sleep(PAUSE_AFTER_JUMP);
+            }
+        });
+        clock.onJump(comparing::wake);
+        context.addJob(comparing);
+        UptimeFile uptime = new UptimeFile(directory, clock);
+        Worker noting = Worker.of("uptime", UPTIME_INTERVAL, () -> uptime.note(isServing()));
+        var _ = ready.thenRun(noting::wake);
+        context.addJob(noting);
+        context.addWarnings(() -> watch.warning().stream().toList());
+        context.addMetrics((out, _) -> writeMetrics(out));
+    }
+
+    /** Waits for a comparison, unless the time is known. */
+    void compareIfUnknown() {
+        try {
+            if (clock.reachedMillis() == BrokerClock.UNKNOWN) {
+                watch.pass();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void writeMetrics(Exposition out) {
+        out.gauge(
+                        "gokafka_clock_skew_seconds",
+                        "How far the machine's clock is ahead of the cluster's time; negative when it is behind.")
+                .add(clock.skew().toMillis() / 1000.0);
+        out.gauge("gokafka_clock_wrong", "1 while the other brokers do not confirm the machine's clock.")
+                .add(watch.warning().isPresent() ? 1 : 0);
+    }
+
+    @Override
+    public Optional<Set<BrokerId>> others() {
+        ClusterMetadata metadata = kernel.metadata();
+        boolean isCurrent = metadata.isOfThisLife();
+        Set<BrokerId> others = new TreeSet<>(metadata.voters());
+        if (isCurrent) {
+            metadata.image().brokers().forEach(member -> others.add(member.id()));
+        } else {
+            others.addAll(calls.own().progress().addresses().keySet());
+        }
+        others.remove(kernel.self());
+        return isCurrent || !others.isEmpty() ? Optional.of(others) : Optional.empty();
+    }
+
+    @Override
+    public boolean isServing() {
+        return kernel.router().isOpen() && kernel.metadata().leader().isPresent();
+    }
+
+    /** At the start, neither the metadata nor the consensus knows the members yet. The data directory has their last addresses. */
+    @Override
+    public DescribeClock.Result ask(BrokerId member) throws InterruptedException {
+        HostPort stored = hasStarted ? null : calls.own().progress().addresses().get(member);
+        if (stored != null) {
+            return ClusterJoin.submit(calls.connections(), stored, new DescribeClock(), FIRST_TIMEOUT);
+        }
+        if (!consensus.reachable().contains(member)) {
+            throw new RequestException(ErrorCode.UNAVAILABLE, "broker " + member + " cannot be reached");
+        }
+        return kernel.peers().ask(member, new DescribeClock(), TIMEOUT);
+    }
+}

@@ -1,0 +1,73 @@
+package io.gokafka.broker.clock;
+
+import io.gokafka.broker.clock.TimeEstimate.Basis;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Decides the time from one round of questions. Pure. Each clock is given as an offset: its time of day minus this broker's steady clock, in
+ * milliseconds.
+ *
+ * @param own the clock of this broker's machine
+ * @param others the clocks of the other members that have answered
+ * @param confirmed the times that those members have kept from earlier majorities
+ * @param silent how many members have not answered
+ * @param unable how many members run a version that tells no time
+ * @param hasWaited whether this broker has waited long enough for the silent members
+ */
+public record ClockComparison(
+        long own, List<Long> others, List<Long> confirmed, int silent, int unable, boolean hasWaited) {
+    /** Clocks that differ by no more milliseconds agree. */
+    static final long TOLERANCE = 5000;
+
+    TimeEstimate decide(TimeEstimate before) {
+        if (others.isEmpty() && silent == 0) {
+            return TimeEstimate.exactly(Basis.ALONE, own);
+        }
+        long[] clocks = LongStream.concat(LongStream.of(own), others.stream().mapToLong(Long::longValue))
+                .sorted()
+                .toArray();
+        int majority = (clocks.length + silent) / 2 + 1;
+        if (clocks.length < majority) {
+            return kept(before, Long.MIN_VALUE, Long.MAX_VALUE).orElseGet(() -> ofMinority(before, clocks));
+        }
+        // A majority has reached the first time, and a majority has not passed the second. Of three answers, both are
+        // the median.
+        long earliest = clocks[clocks.length - majority];
+        long latest = clocks[majority - 1];
+        if (latest - earliest <= TOLERANCE) {
+            return TimeEstimate.exactly(Basis.CONFIRMED, Math.clamp(own, earliest, latest));
+        }
+        return kept(before, earliest - TOLERANCE, latest + TOLERANCE)
+                .orElseGet(() -> new TimeEstimate(Basis.UNCONFIRMED, earliest, latest));
+    }
+
+    /** Without a majority that agrees, the last confirmed time goes on by the steady clock. So the clock that has jumped loses a tie. */
+    private Optional<TimeEstimate> kept(TimeEstimate before, long from, long to) {
+        List<Long> times = new ArrayList<>(confirmed.stream().sorted().toList());
+        if (before.basis() == Basis.CONFIRMED) {
+            times.addFirst(before.earliest());
+        }
+        return times.stream()
+                .filter(time -> from <= time && time <= to)
+                .findFirst()
+                .map(time -> TimeEstimate.exactly(Basis.CONFIRMED, time));
+    }
+
+    private TimeEstimate ofMinority(TimeEstimate before, long[] clocks) {
+        if (clocks.length > 1) {
+            return new TimeEstimate(Basis.UNCONFIRMED, clocks[0], clocks[clocks.length - 1]);
+        }
+        if (before.basis() == Basis.UNCONFIRMED && !hasWaited) {
+            return before;
+        }
+        boolean goesOn = hasWaited || before.basis() == Basis.ALONE || 1 + unable > silent;
+        return TimeEstimate.exactly(goesOn ? Basis.ALONE : Basis.NONE, own);
+    }
+
+    boolean isOfSingleBroker() {
+        return others.isEmpty() && silent == 0 && unable == 0;
+    }
+}

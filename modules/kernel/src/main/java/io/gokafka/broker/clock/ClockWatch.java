@@ -1,0 +1,181 @@
+package io.gokafka.broker.clock;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeClock;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Asks the other members for their time, and gives the answers to the {@link ClusterClock}. While the clocks agree, each member is asked twice a
+ * minute.
+ *
+ * <p>Threading: safe for use by several threads. {@link #pass} waits for the answers.
+ */
+public final class ClockWatch {
+    private static final System.Logger LOG = System.getLogger(ClockWatch.class.getName());
+    private static final long INTERVAL_MILLIS = 30_000;
+
+    /** A broker that serves without an answer for so long believes its own clock. Retention must not wait for a dead broker for ever. */
+    private static final long MAX_WAIT_MILLIS = Duration.ofMinutes(5).toMillis();
+
+    /** The founders of a cluster serve a moment before they know each other's addresses. */
+    private static final long QUIET_WAIT_MILLIS = 30_000;
+
+    /** The other members of the cluster. Safe for use by several threads. */
+    public interface Members {
+        /** Their ids; empty while this broker does not know whether there are any. */
+        Optional<Set<BrokerId>> others();
+
+        /** Whether this broker serves clients. */
+        boolean isServing();
+
+        /**
+         * Asks a member, and waits a few seconds at most.
+         *
+         * @throws RequestException {@code UNSUPPORTED} from an earlier version; any other code when there is no answer
+         */
+        DescribeClock.Result ask(BrokerId member) throws InterruptedException;
+    }
+
+    /** An answer, with the times of the question and of the answer on the steady clock. */
+    private record Reading(DescribeClock.Result answer, long asked, long answered) {
+        /** The member read its clock between the two times. A slow answer is no sign of a wrong clock. */
+        long offsetOf(long time, long own) {
+            return Math.clamp(own, time - answered, time - asked);
+        }
+    }
+
+    private final ClusterClock clock;
+    private final Members members;
+    private final ReentrantLock comparing = new ReentrantLock();
+    private Set<BrokerId> compared = Set.of();
+    private long due;
+    private long waitsSince;
+    private volatile Optional<String> warning = Optional.empty();
+
+    /** Asks nobody yet. */
+    public ClockWatch(ClusterClock clock, Members members) {
+        this.clock = clock;
+        this.members = members;
+        this.due = clock.steadyMillis();
+        this.waitsSince = due;
+    }
+
+    /** What is wrong with the time of this broker, and the remedy. Does not wait. */
+    public Optional<String> warning() {
+        return warning;
+    }
+
+    /** Compares the clocks if that is due. */
+    public void pass() throws InterruptedException {
+        comparing.lockInterruptibly();
+        try {
+            if (!members.isServing()) {
+                waitsSince = clock.steadyMillis();
+            }
+            Optional<Set<BrokerId>> others = members.others();
+            if (others.isPresent()
+                    && (clock.steadyMillis() >= due || clock.hasJumped() || !compared.equals(others.get()))) {
+                compare(others.get());
+            }
+        } finally {
+            comparing.unlock();
+        }
+    }
+
+    private void compare(Set<BrokerId> others) throws InterruptedException {
+        long own = clock.machineOffset();
+        List<Reading> readings = new CopyOnWriteArrayList<>();
+        AtomicInteger unable = new AtomicInteger();
+        List<Thread> asking = others.stream()
+                .map(member -> Thread.startVirtualThread(() -> ask(member, readings, unable)))
+                .toList();
+        for (Thread thread : asking) {
+            thread.join();
+        }
+        long now = clock.steadyMillis();
+        int silent = others.size() - readings.size() - unable.get();
+        if (!readings.isEmpty()) {
+            waitsSince = now;
+        }
+        clock.accept(new ClockComparison(
+                own,
+                readings.stream()
+                        .map(each -> each.offsetOf(each.answer().machineTime(), own))
+                        .toList(),
+                readings.stream()
+                        .filter(each -> each.answer().confirmedTime() != BrokerClock.UNKNOWN)
+                        .map(each -> each.offsetOf(each.answer().confirmedTime(), own))
+                        .toList(),
+                silent,
+                unable.get(),
+                now - waitsSince >= MAX_WAIT_MILLIS));
+        compared = others;
+        report(problem(now - waitsSince));
+        due = warning.isPresent() || silent > readings.size() + unable.get() ? now : now + INTERVAL_MILLIS;
+    }
+
+    private void ask(BrokerId member, List<Reading> readings, AtomicInteger unable) {
+        try {
+            long asked = clock.steadyMillis();
+            DescribeClock.Result answer = members.ask(member);
+            if (answer.broker()
+                    .equals(member)) { // another broker may have the address by now, and must not count twice
+                readings.add(new Reading(answer, asked, clock.steadyMillis()));
+            }
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.UNSUPPORTED) {
+                unable.incrementAndGet();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Optional<String> problem(long waitedMillis) {
+        if (clock.doubt().isPositive()) {
+            return Optional.of("The brokers' clocks differ by " + inWords(clock.doubt())
+                    + ", and no majority tells which clock is right. The broker deletes and delivers by the earlier clock."
+                    + " Set the clocks of all machines, as by NTP.");
+        }
+        if (clock.isMachineWrong()) {
+            return Optional.of(
+                    "The machine's clock is " + inWords(clock.skew().abs())
+                            + (clock.skew().isPositive() ? " ahead of" : " behind")
+                            + " the cluster's time. The broker goes by the cluster's time. Set the machine's clock, as by NTP.");
+        }
+        if (clock.reachedMillis() == BrokerClock.UNKNOWN && waitedMillis >= QUIET_WAIT_MILLIS) {
+            return Optional.of("No other broker has confirmed the machine's clock. For up to five minutes, the broker"
+                    + " deletes nothing by age and delivers no delayed records. Start the other brokers.");
+        }
+        return Optional.empty();
+    }
+
+    private void report(Optional<String> problem) {
+        if (problem.isPresent() && warning.isEmpty()) {
+            LOG.log(Level.WARNING, "{0}", problem.get());
+        } else if (problem.isEmpty() && warning.isPresent()) {
+            LOG.log(Level.INFO, "the broker goes by the clock of its machine again");
+        }
+        warning = problem;
+    }
+
+    private static String inWords(Duration span) {
+        long seconds = span.toSeconds();
+        if (span.toDays() >= 2) {
+            return Math.round(seconds / 86_400.0) + " days";
+        }
+        if (span.toHours() >= 2) {
+            return Math.round(seconds / 3600.0) + " hours";
+        }
+        return span.toMinutes() >= 2 ? Math.round(seconds / 60.0) + " minutes" : seconds + " seconds";
+    }
+}

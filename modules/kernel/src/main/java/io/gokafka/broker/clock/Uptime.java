@@ -1,0 +1,73 @@
+package io.gokafka.broker.clock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * When a broker has served clients. Immutable. Times are milliseconds since 1970.
+ *
+ * @param first nothing is known of earlier times
+ * @param last the broker was serving at this time
+ * @param setBack the last time that the clock went back by more than a day: from the span's end to its start
+ * @param outages oldest first
+ */
+public record Uptime(long first, long last, Span setBack, List<Span> outages) {
+    /** A shorter interruption counts as uptime. So restarts keep nothing for longer. */
+    private static final long MIN_OUTAGE = Duration.ofHours(1).toMillis();
+
+    private static final long DAY = Duration.ofDays(1).toMillis();
+    static final int MAX_OUTAGES = 64;
+
+    public Uptime {
+        outages = List.copyOf(outages);
+    }
+
+    /** The time between two moments. */
+    public record Span(long start, long end) {}
+
+    /** Of a broker that serves for the first time. */
+    public static Uptime beginningAt(long now) {
+        return new Uptime(now, now, new Span(0, 0), List.of());
+    }
+
+    /**
+     * The broker serves now.
+     *
+     * @param wasInterrupted whether the broker has not served since {@link #last}
+     */
+    public Uptime servingAt(long now, boolean wasInterrupted) {
+        List<Span> kept = new ArrayList<>();
+        for (Span outage : outages) {
+            if (outage.start() < now) { // an outage in the future was measured by a wrong clock
+                kept.add(new Span(outage.start(), Math.min(outage.end(), now)));
+            }
+        }
+        if (wasInterrupted && now - last >= MIN_OUTAGE) {
+            kept.add(new Span(last, now));
+        }
+        return new Uptime(
+                Math.min(first, now),
+                now,
+                last - now > DAY ? new Span(now, last) : setBack,
+                kept.subList(Math.max(0, kept.size() - MAX_OUTAGES), kept.size()));
+    }
+
+    /**
+     * Whether the broker has served for a span of milliseconds since a stored time.
+     *
+     * @param reached see {@link BrokerClock#reachedMillis}
+     * @param now see {@link BrokerClock#millis}
+     */
+    boolean hasServedFor(long span, long stored, long reached, long now) {
+        boolean isFromBeforeSetBack = stored > now + DAY && stored <= setBack.end() + MIN_OUTAGE;
+        long since = isFromBeforeSetBack ? setBack.start() : stored;
+        long served = reached - since;
+        for (int i = 0; i < outages.size() && served >= span; i++) {
+            Span outage = outages.get(i);
+            served -= Math.max(0, outage.end() - Math.max(outage.start(), since));
+        }
+        // The cluster may have been off just before this broker's first start.
+        return served >= span && reached - first >= Math.min(span, DAY);
+    }
+}

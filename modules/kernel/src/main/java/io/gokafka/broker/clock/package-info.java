@@ -1,0 +1,5 @@
+/** The time of day that the brokers agree on. See {@code docs/operations/clocks.md}. */
+@NullMarked
+package io.gokafka.broker.clock;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package io.gokafka.broker.datadir;
+
+import io.gokafka.broker.clock.BrokerClock;
+import io.gokafka.broker.clock.ClusterClock;
+import io.gokafka.broker.clock.Uptime;
+import io.gokafka.broker.clock.Uptime.Span;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a broker's {@link Uptime} up to date, in its clock and in the file {@code uptime}. Each line of the file has two times: the first and last
+ * time of service, then the clock's last step back, then the outages.
+ *
+ * <p>Threading: for one thread.
+ */
+public final class UptimeFile {
+    private static final System.Logger LOG = System.getLogger(UptimeFile.class.getName());
+    private static final long STORE_INTERVAL_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    private final Path file;
+    private final ClusterClock clock;
+    private Optional<Uptime> uptime;
+    private boolean isInterrupted = true;
+    private long storedAt;
+
+    /** Reads the file of a data directory. A damaged file counts as missing. */
+    public UptimeFile(Path directory, ClusterClock clock) {
+        this.file = directory.resolve("uptime");
+        this.clock = clock;
+        this.uptime = read(file);
+        this.storedAt = uptime.map(Uptime::last).orElse(0L);
+    }
+
+    /** Notes whether the broker serves clients now. May wait for the disk; a failed write is logged. */
+    public void note(boolean isServing) {
+        long now = clock.reachedMillis();
+        if (!isServing || now == BrokerClock.UNKNOWN) {
+            isInterrupted = true;
+            clock.setUptime(Optional.empty());
+            return;
+        }
+        Uptime next = uptime.orElseGet(() -> Uptime.beginningAt(now)).servingAt(now, isInterrupted);
+        isInterrupted = false;
+        uptime = Optional.of(next);
+        clock.setUptime(uptime);
+        if (Math.abs(now - storedAt) >= STORE_INTERVAL_MILLIS) {
+            storedAt = now;
+            store(next);
+        }
+    }
+
+    private void store(Uptime next) {
+        StringBuilder text = new StringBuilder(line(new Span(next.first(), next.last())) + line(next.setBack()));
+        next.outages().forEach(outage -> text.append(line(outage)));
+        try {
+            IdentityFile.replace(file, text.toString());
+        } catch (RuntimeException e) {
+            LOG.log(Level.INFO, "{0} is written later: {1}", file, e.getMessage());
+        }
+    }
+
+    private static String line(Span span) {
+        return span.start() + " " + span.end() + "\n";
+    }
+
+    private static Optional<Uptime> read(Path file) {
+        if (Files.notExists(file)) {
+            return Optional.empty();
+        }
+        try {
+            List<Span> spans = new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(line -> line.split(" ", 2))
+                    .map(times -> new Span(Long.parseLong(times[0]), Long.parseLong(times[1])))
+                    .toList();
+            Span all = spans.get(0);
+            return Optional.of(new Uptime(all.start(), all.end(), spans.get(1), spans.subList(2, spans.size())));
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+            LOG.log(Level.WARNING, "{0} cannot be read, and is begun anew: {1}", file, e.toString());
+            return Optional.empty();
+        }
+    }
+}
