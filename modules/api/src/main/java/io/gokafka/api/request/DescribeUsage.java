@@ -7,8 +7,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the broker that answers holds and has done. Brokers ask each other for it, to tell of the whole cluster. */
-public record DescribeUsage() implements Request<DescribeUsage.Result> {
+/**
+ * What the broker that answers holds and has done. Brokers ask each other for it, to tell of the whole cluster.
+ *
+ * @param maxGroupBytes about how much memory the listed groups may take. With 0 or less, only the limit of the broker that answers applies
+ */
+public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage.Result> {
+    /** Asks for as many groups as the broker lists. */
+    public DescribeUsage() {
+        this(0);
+    }
+
     @Override
     public Destination.ChosenBroker destination() {
         return new Destination.ChosenBroker();
@@ -23,7 +32,8 @@ public record DescribeUsage() implements Request<DescribeUsage.Result> {
      * @param warnings what an operator should know of it, each a sentence
      * @param logs its replicas
      * @param traffic by topic; none for topics without any
-     * @param groups the groups that it coordinates
+     * @param groups the groups that it coordinates: first those with members, then those with the latest commits
+     * @param omittedGroups how many further groups did not fit
      */
     public record Result(
             String version,
@@ -32,8 +42,21 @@ public record DescribeUsage() implements Request<DescribeUsage.Result> {
             List<String> warnings,
             List<Log> logs,
             Map<String, Traffic> traffic,
-            List<Group> groups)
+            List<Group> groups,
+            int omittedGroups)
             implements Response {
+        /** With all groups. */
+        public Result(
+                String version,
+                Duration uptime,
+                Disk disk,
+                List<String> warnings,
+                List<Log> logs,
+                Map<String, Traffic> traffic,
+                List<Group> groups) {
+            this(version, uptime, disk, warnings, logs, traffic, groups, 0);
+        }
+
         public Result {
             warnings = List.copyOf(warnings);
             logs = List.copyOf(logs);

@@ -2,15 +2,34 @@ package io.gokafka.api.request;
 
 import java.util.List;
 
-/** Lists the transactional producers that the broker which answers coordinates. */
-public record ListTransactions() implements Request<ListTransactions.Result> {
+/**
+ * Lists the transactional producers that the broker which answers coordinates. Brokers of earlier versions always list all producers.
+ *
+ * @param openOnly lists only the producers that have an open transaction
+ * @param maxBytes about how much memory the list may take; 0 or less for no limit. The oldest open transactions are preferred
+ */
+public record ListTransactions(boolean openOnly, long maxBytes) implements Request<ListTransactions.Result> {
+    /** Asks for all producers. */
+    public ListTransactions() {
+        this(false, 0);
+    }
+
     @Override
     public Destination.ChosenBroker destination() {
         return new Destination.ChosenBroker();
     }
 
-    /** The producers. */
-    public record Result(List<Transaction> transactions) implements Response {
+    /**
+     * The producers.
+     *
+     * @param omitted how many producers did not fit; 0 for a client that may not describe the cluster
+     */
+    public record Result(List<Transaction> transactions, int omitted) implements Response {
+        /** With all producers. */
+        public Result(List<Transaction> transactions) {
+            this(transactions, 0);
+        }
+
         public Result {
             transactions = List.copyOf(transactions);
         }

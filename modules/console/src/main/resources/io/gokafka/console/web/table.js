@@ -55,6 +55,7 @@ export function List({ from, query, search, sorts, flag, empty, inAddress, above
       </div>`}
     <${Loaded} state=${state}>${page => html`
       ${above?.(page)}
+      ${page.omitted > 0 && html`<p class="notice warn">To save memory, this list and its search leave out ${count(page.omitted)} more. The command line lists all.</p>`}
       ${page.total ? html`<${Table} rows=${page.items} ...${table} />` : html`<p class="card quiet">${chosen.search ? 'Nothing has this in its name.' : empty}</p>`}
       <${Pager} total=${page.total} offset=${chosen.offset} go=${offset => setChosen({ ...chosen, offset })} />`}
     <//>`;

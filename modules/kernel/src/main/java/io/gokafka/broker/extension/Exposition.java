@@ -1,9 +1,27 @@
 package io.gokafka.broker.extension;
 
-import io.gokafka.broker.http.HttpAnswer;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Writes Prometheus' text format 0.0.4, or OpenMetrics 1.0. A family is begun, and then its samples are added. For one thread. */
+import io.gokafka.broker.http.BodyParts;
+import io.gokafka.broker.http.HttpAnswer;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Writes Prometheus' text format 0.0.4, or OpenMetrics 1.0. A family is begun, and then its samples are added. Samples whose number clients
+ * choose go through {@link #addEach}, so a large page is never in memory. For one thread at a time.
+ */
 public final class Exposition {
+    private static final int PART_CHARS = 128 << 10;
+
+    /** What is still to be written, in order. A step writes a little, and returns false when it has finished. */
+    private final Queue<BooleanSupplier> steps = new ArrayDeque<>();
+
     private final StringBuilder text = new StringBuilder();
     private final boolean openMetrics;
     private String name = "";
@@ -61,11 +79,83 @@ public final class Exposition {
         text.append('\n');
     }
 
-    public HttpAnswer toAnswer() {
+    /**
+     * Adds the samples of many items to the current family, later, while the page is sent.
+     *
+     * @param items must not change any more
+     * @param samples calls {@link #add} a few times for one item
+     */
+    public <T> void addEach(Iterable<T> items, Consumer<T> samples) {
+        queueText();
+        String family = name;
+        Iterator<T> left = items.iterator();
+        steps.add(() -> {
+            name = family;
+            if (left.hasNext()) {
+                samples.accept(left.next());
+            }
+            return left.hasNext();
+        });
+    }
+
+    private void queueText() {
+        String written = takeText();
+        steps.add(() -> {
+            text.append(written);
+            return false;
+        });
+    }
+
+    private String takeText() {
+        String written = text.toString();
+        text.setLength(0);
+        return written;
+    }
+
+    /**
+     * Ends the page. A large page is streamed.
+     *
+     * @param itemBytes about how much memory the items of {@link #addEach} keep in use
+     */
+    public HttpAnswer toAnswer(long itemBytes) {
         String type = openMetrics ? "application/openmetrics-text; version=1.0.0" : "text/plain; version=0.0.4";
-        return HttpAnswer.of(
+        text.append(openMetrics ? "# EOF\n" : "");
+        queueText();
+        BodyParts parts = new Parts(itemBytes);
+        byte[] first = parts.next();
+        return new HttpAnswer(
                 HttpAnswer.OK,
                 type + "; charset=utf-8",
-                text.append(openMetrics ? "# EOF\n" : "").toString());
+                first,
+                Map.of(),
+                Optional.of(parts).filter(BodyParts::hasNext));
+    }
+
+    private final class Parts implements BodyParts {
+        private final long itemBytes;
+
+        Parts(long itemBytes) {
+            this.itemBytes = itemBytes;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return !steps.isEmpty();
+        }
+
+        @Override
+        public byte[] next() {
+            while (hasNext() && text.length() < PART_CHARS) {
+                if (!steps.element().getAsBoolean()) {
+                    steps.remove();
+                }
+            }
+            return takeText().getBytes(UTF_8);
+        }
+
+        @Override
+        public long heldBytes() {
+            return itemBytes + 3L * PART_CHARS;
+        }
     }
 }

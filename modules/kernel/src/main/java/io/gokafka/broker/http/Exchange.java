@@ -89,7 +89,9 @@ final class Exchange {
         boolean isSent = false;
         try {
             HttpAnswer answer = ready.isPresent() ? ready.get() : answer(handler);
-            int counted = answer.body().length > HttpLimits.SMALL_BYTES ? answer.body().length : 0;
+            long held = answer.body().length
+                    + answer.rest().map(BodyParts::heldBytes).orElse(0L);
+            long counted = held > HttpLimits.SMALL_BYTES ? held : 0;
             Optional<UserShares.Share> memory = answers.takeAtOnce(client.user(), counted);
             try {
                 answer = memory.isPresent()
@@ -137,23 +139,36 @@ final class Exchange {
         return HttpAnswer.error(500, "internal error; the broker's log has the details");
     }
 
-    /** In slices, as the JDK copies all that it is given into direct memory. */
+    /** Only the waits for the client count against the time for the transfer. */
     private void send(HttpAnswer answer) throws InterruptedException, ExecutionException, TimeoutException {
         // After 401 the client has to connect again, and so shows its certificate again.
         stays = body.isRead() && answer.status() != 401 && client.mayStay();
         putHead(answer, response, stays);
-        long deadline = System.nanoTime() + HttpLimits.TRANSFER_TIME.toNanos();
-        byte[] all = answer.body();
+        BodyParts rest = answer.rest().filter(BodyParts::hasNext).orElse(null);
+        long nanosLeft = sendPart(answer.body(), rest == null, HttpLimits.TRANSFER_TIME.toNanos());
+        while (rest != null && rest.hasNext()) {
+            byte[] part = client.compute(rest::next);
+            nanosLeft = sendPart(part, !rest.hasNext(), nanosLeft);
+        }
+    }
+
+    /** In slices, as the JDK copies all that it is given into direct memory. Returns what is left of the timeout. */
+    private long sendPart(byte[] all, boolean isLastPart, long timeoutNanos)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        long nanosLeft = timeoutNanos;
         int sent = 0;
         do {
             ByteBuffer slice = ByteBuffer.wrap(all, sent, Math.min(HttpLimits.SMALL_BYTES, all.length - sent));
             sent += slice.remaining();
-            boolean isLast = sent == all.length;
+            boolean isLast = isLastPart && sent == all.length;
             CompletableFuture<?> written = all.length > HttpLimits.SMALL_BYTES
                     ? client.compute(() -> write(slice, isLast))
                     : write(slice, isLast);
-            var _ = written.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            long began = System.nanoTime();
+            var _ = written.get(nanosLeft, TimeUnit.NANOSECONDS);
+            nanosLeft -= System.nanoTime() - began;
         } while (sent < all.length);
+        return nanosLeft;
     }
 
     private CompletableFuture<?> write(ByteBuffer slice, boolean isLast) {
@@ -166,7 +181,9 @@ final class Exchange {
         response.setStatus(answer.status());
         HttpFields.Mutable headers = response.getHeaders();
         headers.put(HttpHeader.CONTENT_TYPE, answer.type());
-        headers.put(HttpHeader.CONTENT_LENGTH, answer.body().length);
+        if (answer.rest().isEmpty()) {
+            headers.put(HttpHeader.CONTENT_LENGTH, answer.body().length);
+        }
         headers.put(HttpHeader.CACHE_CONTROL, "no-store");
         headers.put("X-Content-Type-Options", "nosniff");
         answer.headers().forEach(headers::put);

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -18,14 +19,20 @@ import java.util.zip.GZIPOutputStream;
  * @param type the content type
  * @param body the content
  * @param headers further headers, by name
+ * @param rest what follows {@code body}; such an answer is sent once, and without a length
  */
-public record HttpAnswer(int status, String type, byte[] body, Map<String, String> headers) {
+public record HttpAnswer(int status, String type, byte[] body, Map<String, String> headers, Optional<BodyParts> rest) {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json; charset=utf-8";
     private static final int WORTH_COMPRESSING = 4 << 10;
 
     /** The status of an answer that has what was asked for. */
     public static final int OK = 200;
+
+    /** An answer whose whole body is known. */
+    public HttpAnswer(int status, String type, byte[] body, Map<String, String> headers) {
+        this(status, type, body, headers, Optional.empty());
+    }
 
     /** Text of any type. */
     public static HttpAnswer of(int status, String type, String text) {
@@ -73,7 +80,7 @@ public record HttpAnswer(int status, String type, byte[] body, Map<String, Strin
     public HttpAnswer with(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(name, value);
-        return new HttpAnswer(status, type, body, more);
+        return new HttpAnswer(status, type, body, more, rest);
     }
 
     /** Compressed, if the client takes that and it is worth it. Waits for a platform thread. */
@@ -85,6 +92,10 @@ public record HttpAnswer(int status, String type, byte[] body, Map<String, Strin
     }
 
     private HttpAnswer compressed() {
+        if (rest.isPresent()) {
+            return new HttpAnswer(status, type, new byte[0], headers, Optional.of(new GzipParts(body, rest.get())))
+                    .with("Content-Encoding", "gzip");
+        }
         ByteArrayOutputStream packed = new ByteArrayOutputStream(body.length / 8);
         try (OutputStream gzip = new GZIPOutputStream(packed, 32 << 10)) {
             gzip.write(body);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** A cluster of two brokers, the first of which is dead. */
 final class TestStatus implements StatusSource {
@@ -17,6 +18,7 @@ final class TestStatus implements StatusSource {
     volatile Readiness readiness = new Readiness.Ready();
     volatile Runnable whenAskedForPage = () -> {};
     volatile Security security = Security.OFF;
+    volatile Supplier<Optional<HttpAnswer>> otherPages = Optional::empty;
 
     static HttpServer serve(HostPort address, StatusSource source, Security security) {
         return HttpServer.start(
@@ -29,7 +31,7 @@ final class TestStatus implements StatusSource {
         if (!List.of("/echo", "/large").contains(request.path())) {
             return request.path().startsWith("/names/")
                     ? Optional.of(HttpAnswer.ok(request.segments() + " " + new TreeMap<>(request.parameters())))
-                    : Optional.empty();
+                    : otherPages.get();
         }
         String user = new HttpLogin(security).client(request).session().user();
         whenAskedForPage.run();

@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.request.DescribeUsage;
-import java.util.List;
 
 /**
  * The figures of consumer groups, for metrics and the console. The group feature provides this.
@@ -10,8 +9,13 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface GroupUsage {
-    /** The groups that this broker coordinates. Waits for up to a second; the groups of a coordinator that has not answered by then are missing. */
-    List<DescribeUsage.Group> groups();
+    /**
+     * The groups that this broker coordinates: first those with members, then those with the latest commits. Waits for up to two seconds; the
+     * groups of a coordinator that has not answered by then are missing.
+     *
+     * @param maxBytes about how much memory the figures of the listed groups may take
+     */
+    Shortlist.Selection<DescribeUsage.Group> groups(long maxBytes);
 
     /** How many members this broker has removed for a timeout since its start. */
     default long memberTimeouts() {

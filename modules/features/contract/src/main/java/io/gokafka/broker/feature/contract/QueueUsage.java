@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.contract;
 
-import io.gokafka.api.request.QueueFigures;
-import java.util.List;
+import io.gokafka.api.request.DescribeQueues;
 
 /**
  * The figures of share groups, for metrics and the console. The share feature provides this.
@@ -10,6 +9,10 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface QueueUsage {
-    /** The partitions of the share groups whose state this broker coordinates. Asks the partitions' leaders, and waits for up to two seconds. */
-    List<QueueFigures> queues() throws InterruptedException;
+    /**
+     * The partitions of the share groups whose state this broker coordinates. Asks the partitions' leaders, and waits for up to two seconds.
+     *
+     * @param maxBytes see {@link DescribeQueues#maxBytes}
+     */
+    DescribeQueues.Result queues(long maxBytes) throws InterruptedException;
 }

@@ -53,7 +53,7 @@ record Descriptions(ClassicCoordinator classic) {
                 simple ? "" : Assignors.preferredBy(group.members().values()));
     }
 
-    private ListGroups.Group brief(Group group) {
+    ListGroups.Group brief(Group group) {
         if (group.isShare()) {
             return ShareDecisions.brief(group);
         }

@@ -8,11 +8,9 @@ import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.DeleteOffsets;
 import io.gokafka.api.request.DescribeGroup;
-import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
-import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
@@ -40,7 +38,6 @@ import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.feature.group.topics.Topics;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.state.StateOperations;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -343,22 +340,8 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return ERRORS.translate(() -> operations.readConfirmed(descriptions::list));
     }
 
-    /** All consumer groups with their committed offsets, for figures of lag: leadership is not confirmed. None while this replica does not lead. */
-    public CompletableFuture<List<DescribeUsage.Group>> usage() {
-        return operations.isLeaderReady()
-                ? operations.readUnconfirmed(state -> descriptions.list(state).groups().stream()
-                        .filter(brief -> brief.type() != GroupType.SHARE)
-                        .map(brief -> usageOf(brief, state))
-                        .toList())
-                : CompletableFuture.completedFuture(List.of());
-    }
-
-    private DescribeUsage.Group usageOf(ListGroups.Group brief, GroupsState state) {
-        Map<TopicPartition, Long> committed = new HashMap<>();
-        offsets.fetch(state.group(brief.name()), new FetchOffsets(brief.name(), Optional.empty()))
-                .offsets()
-                .forEach((read, offset) -> committed.put(read, offset.offset()));
-        return new DescribeUsage.Group(brief.name(), brief.state(), brief.members(), committed);
+    UsageReader usage() {
+        return new UsageReader(operations, descriptions, offsets);
     }
 
     /**

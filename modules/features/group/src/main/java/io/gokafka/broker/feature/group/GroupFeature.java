@@ -17,6 +17,7 @@ import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.feature.contract.Shortlist;
 import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
@@ -30,8 +31,6 @@ import io.gokafka.broker.transfer.FeatureState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -43,7 +42,6 @@ import java.util.stream.Stream;
  */
 public record GroupFeature(Function<KernelServices, CoordinatorClock> clocks) implements BrokerFeature {
     private static final Duration HANGING_OFFSETS_INTERVAL = Duration.ofSeconds(5);
-    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(1);
 
     /** With a clock that does not depend on the broker. */
     public GroupFeature(CoordinatorClock clock) {
@@ -121,14 +119,13 @@ public record GroupFeature(Function<KernelServices, CoordinatorClock> clocks) im
         }
 
         @Override
-        public List<DescribeUsage.Group> groups() {
-            List<CompletableFuture<List<DescribeUsage.Group>>> asked = coordinators.leading().stream()
-                    .map(coordinator -> coordinator
-                            .usage()
-                            .exceptionally(_ -> List.of())
-                            .completeOnTimeout(List.of(), USAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
-                    .toList();
-            return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+        public Shortlist.Selection<DescribeUsage.Group> groups(long maxBytes) {
+            return UsageReader.read(
+                            coordinators.leading().stream()
+                                    .map(GroupCoordinator::usage)
+                                    .toList(),
+                            maxBytes)
+                    .join();
         }
     }
 }

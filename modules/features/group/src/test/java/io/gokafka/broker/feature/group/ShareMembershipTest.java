@@ -81,7 +81,10 @@ final class ShareMembershipTest {
         assertEquals(
                 List.of(new ListGroups.Group(GROUP, GroupState.STABLE, 2, GroupType.SHARE, "share")),
                 result(world.coordinator().list()).groups());
-        assertEquals(List.of(), result(world.coordinator().usage()));
+        assertEquals(
+                List.of(),
+                result(UsageReader.read(List.of(world.coordinator().usage()), Long.MAX_VALUE))
+                        .items());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.management;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.AlterLogLevels;
+import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Requests;
@@ -22,6 +23,7 @@ import io.gokafka.broker.feature.contract.BalanceReport;
 import io.gokafka.broker.feature.contract.GroupUsage;
 import io.gokafka.broker.feature.contract.LinksReport;
 import io.gokafka.broker.feature.contract.QueueUsage;
+import io.gokafka.broker.feature.contract.Shortlist;
 import io.gokafka.broker.feature.contract.TieringReport;
 import io.gokafka.broker.feature.management.console.Backend;
 import io.gokafka.broker.feature.management.console.SchemaCache;
@@ -112,7 +114,7 @@ public final class ManagementFeature implements BrokerFeature {
             KernelServices kernel = context.kernel();
             BrokerSecurity security = kernel.security();
             InstantSource clock = context.kernel().clock();
-            GroupUsage groups = context.find(GroupUsage.class).orElse(List::of);
+            GroupUsage groups = context.find(GroupUsage.class).orElse(_ -> new Shortlist.Selection<>(List.of(), 0));
             LocalUsage usage = new LocalUsage(
                     kernel.version(),
                     kernel.hosted(),
@@ -137,7 +139,7 @@ public final class ManagementFeature implements BrokerFeature {
                             context.find(LinksReport.class).orElse(List::of),
                             context.find(BackupsReport.class).orElse(Optional::empty),
                             context.find(TieringReport.class).orElse(List::of),
-                            context.find(QueueUsage.class).orElse(List::of),
+                            context.find(QueueUsage.class).orElse(_ -> new DescribeQueues.Result(List.of())),
                             clock),
                     meters.isOn());
             context.addJob(surveyor.job());
@@ -152,7 +154,7 @@ public final class ManagementFeature implements BrokerFeature {
                     clock);
 
             RequestRouter router = context.requests();
-            router.addBlocking(DescribeUsage.class, (_, _) -> usage.describe());
+            router.addBlocking(DescribeUsage.class, (request, _) -> usage.describe(request));
             router.addBlocking(DescribeStatus.class, (_, client) -> {
                 Denials denials = new Denials(security.ports().rights(), client);
                 Survey survey = surveyor.fresh(STATUS_TIMEOUT);

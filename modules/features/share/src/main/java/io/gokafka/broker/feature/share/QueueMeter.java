@@ -133,7 +133,7 @@ final class QueueMeter {
         }
     }
 
-    private static long deadPending(ShareState state) {
+    static long deadPending(ShareState state) {
         return state.ranges().stream()
                 .filter(range -> range.stage() != Stage.AVAILABLE)
                 .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)

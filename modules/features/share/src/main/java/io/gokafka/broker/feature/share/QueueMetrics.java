@@ -57,9 +57,10 @@ final class QueueMetrics {
     }
 
     private void add(Exposition family, Function<QueueSummary, OptionalLong> figure) {
-        for (Row row : rows) {
-            figure.apply(row.sums())
-                    .ifPresent(value -> family.add(value, "group", row.sums().group(), "topic", row.topic()));
-        }
+        family.addEach(
+                rows,
+                row -> figure.apply(row.sums())
+                        .ifPresent(
+                                value -> family.add(value, "group", row.sums().group(), "topic", row.topic())));
     }
 }

@@ -97,7 +97,7 @@ public record ShareFeature(Function<KernelServices, CoordinatorClock> clocks) im
         new ShareSessionHandler(services, sessions, queues).addTo(router);
         offsets.addTo(router);
         router.addBlocking(MeasureQueues.class, (request, _) -> meter.measure(request));
-        router.addBlocking(DescribeQueues.class, (_, _) -> new DescribeQueues.Result(upkeep.queues()));
+        router.addBlocking(DescribeQueues.class, (request, _) -> upkeep.queues(request.maxBytes()));
         router.add(
                 ReportStalledPartitions.class,
                 (request, _) -> groups.reportStalled(request.group(), request.partitions())

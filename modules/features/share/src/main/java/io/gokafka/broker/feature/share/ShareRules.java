@@ -156,10 +156,12 @@ final class ShareRules {
 
     private static CompletableFuture<DescribeQueues.Result> queues(DescribeQueues request, Asker who) {
         return who.ask(request)
-                .thenApply(result -> new DescribeQueues.Result(result.partitions().stream()
-                        .filter(each ->
-                                who.has(Right.group(Operation.DESCRIBE, each.group())) && who.sees(each.topic()))
-                        .toList()));
+                .thenApply(result -> new DescribeQueues.Result(
+                        result.partitions().stream()
+                                .filter(each -> who.has(Right.group(Operation.DESCRIBE, each.group()))
+                                        && who.sees(each.topic()))
+                                .toList(),
+                        who.has(Right.cluster(Operation.DESCRIBE)) ? result.omittedGroups() : 0));
     }
 
     private static <K> Map<K, Failure> both(Map<K, Failure> refused, Map<K, Failure> failed) {

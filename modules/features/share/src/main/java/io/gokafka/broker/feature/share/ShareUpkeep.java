@@ -1,10 +1,11 @@
 package io.gokafka.broker.feature.share;
 
-import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.QueueUsage;
+import io.gokafka.broker.feature.contract.Shortlist;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -32,6 +34,7 @@ final class ShareUpkeep implements QueueUsage {
     private final ShareServices services;
     private final CoordinatorRuntime<ShareCoordinator> coordinators;
     private final QueueMeter meter;
+    private final QueueRanking ranking = new QueueRanking();
     private long nextOrphans;
 
     ShareUpkeep(ShareServices services, CoordinatorRuntime<ShareCoordinator> coordinators, QueueMeter meter) {
@@ -42,21 +45,33 @@ final class ShareUpkeep implements QueueUsage {
     }
 
     @Override
-    public List<QueueFigures> queues() throws InterruptedException {
-        return meter.figures(states(ShareCoordinator::peekAll));
+    public DescribeQueues.Result queues(long maxBytes) throws InterruptedException {
+        if (maxBytes <= 0) {
+            return new DescribeQueues.Result(meter.figures(states(ShareCoordinator::peekAll)));
+        }
+        QueueRanking.Round round = ranking.begin(maxBytes);
+        read(ShareCoordinator::peekAll, round::offer);
+        Shortlist.Selection<ShareState> chosen = round.finish();
+        return new DescribeQueues.Result(meter.figures(chosen.items()), chosen.omitted());
     }
 
     private List<ShareState> states(Function<ShareCoordinator, CompletableFuture<List<ShareState>>> peek)
             throws InterruptedException {
         List<ShareState> states = new ArrayList<>();
+        read(peek, states::addAll);
+        return states;
+    }
+
+    private void read(
+            Function<ShareCoordinator, CompletableFuture<List<ShareState>>> peek, Consumer<List<ShareState>> reader)
+            throws InterruptedException {
         for (ShareCoordinator coordinator : coordinators.leading()) {
             try {
-                states.addAll(services.kernel().caller().await(peek.apply(coordinator), TIMEOUT));
+                reader.accept(services.kernel().caller().await(peek.apply(coordinator), TIMEOUT));
             } catch (RequestException e) {
                 LOG.log(Level.DEBUG, "the states of some share groups cannot be read: {0}", e.getMessage());
             }
         }
-        return states;
     }
 
     void look() throws InterruptedException {

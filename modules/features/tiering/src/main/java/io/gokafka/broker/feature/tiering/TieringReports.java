@@ -173,14 +173,16 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
         out.gauge(
                 "gokafka_tiering_lag_seconds",
                 "For how long the uploads of a topic's slowest led partition have been due.");
-        byTopic.forEach((topic, all) -> out.add(
-                all.stream()
-                                .mapToLong(DescribeTiering.Partition::lagMillis)
-                                .max()
-                                .orElse(0)
-                        / 1000,
-                "topic",
-                topic));
+        out.addEach(
+                byTopic.entrySet(),
+                each -> out.add(
+                        each.getValue().stream()
+                                        .mapToLong(DescribeTiering.Partition::lagMillis)
+                                        .max()
+                                        .orElse(0)
+                                / 1000,
+                        "topic",
+                        each.getKey()));
         out.counter("gokafka_tiering_requests_total", "Calls of the object store for tiered storage.");
         for (StoreMeter.Kind kind : StoreMeter.Kind.values()) {
             out.add(meter.calls(kind), "operation", kind.name().toLowerCase(Locale.ROOT));
@@ -207,7 +209,8 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
             Exposition family,
             Map<String, List<DescribeTiering.Partition>> byTopic,
             ToLongFunction<DescribeTiering.Partition> figure) {
-        byTopic.forEach(
-                (topic, all) -> family.add(all.stream().mapToLong(figure).sum(), "topic", topic));
+        family.addEach(
+                byTopic.entrySet(),
+                each -> family.add(each.getValue().stream().mapToLong(figure).sum(), "topic", each.getKey()));
     }
 }

@@ -80,7 +80,7 @@ final class TransactionHandlers {
                 (DescribeTransaction r, RequestContext c) ->
                         coordinator(r.transactionalId()).describe(r));
         router.add(
-                ListTransactions.class, (BlockingHandler<ListTransactions, ListTransactions.Result>) (r, c) -> list());
+                ListTransactions.class, (BlockingHandler<ListTransactions, ListTransactions.Result>) (r, c) -> list(r));
         router.add(
                 HoldCommits.class,
                 (HoldCommits r, RequestContext _) ->
@@ -132,8 +132,14 @@ final class TransactionHandlers {
                         .isPresent());
     }
 
-    private ListTransactions.Result list() {
-        return new ListTransactions.Result(coordinators.listAll(TransactionCoordinator::list));
+    private ListTransactions.Result list(ListTransactions request) {
+        if (!request.openOnly() && request.maxBytes() <= 0) {
+            return new ListTransactions.Result(coordinators.listAll(TransactionCoordinator::list));
+        }
+        PartialListing listing = new PartialListing(request);
+        var _ = coordinators.listAll(
+                coordinator -> coordinator.list().thenAccept(listing::offer).thenApply(_ -> List.of()));
+        return listing.result();
     }
 
     private CompletableFuture<WriteMarkers.Result> write(WriteMarkers request, RequestContext context) {

@@ -79,8 +79,10 @@ final class TransactionRules {
 
     private static CompletableFuture<ListTransactions.Result> list(ListTransactions request, Asker who) {
         return who.ask(request)
-                .thenApply(found -> new ListTransactions.Result(found.transactions().stream()
-                        .filter(each -> who.has(Right.transaction(Operation.DESCRIBE, each.transactionalId())))
-                        .toList()));
+                .thenApply(found -> new ListTransactions.Result(
+                        found.transactions().stream()
+                                .filter(each -> who.has(Right.transaction(Operation.DESCRIBE, each.transactionalId())))
+                                .toList(),
+                        who.has(Right.cluster(Operation.DESCRIBE)) ? found.omitted() : 0));
     }
 }

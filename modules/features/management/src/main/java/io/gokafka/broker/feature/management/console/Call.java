@@ -76,6 +76,11 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
         return has(Right.group(Operation.DESCRIBE, group));
     }
 
+    /** The number of entries that a list lacks is a figure of the whole cluster, so other users get 0. */
+    int omitted(int count) {
+        return count > 0 && has(Right.cluster(Operation.DESCRIBE)) ? count : 0;
+    }
+
     void needs(Right right) {
         backend.security().rights().check(client, right, "Console").ifPresent(refusal -> {
             throw refusal.toException();

@@ -12,6 +12,7 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.management.survey.GroupLag;
 import io.gokafka.broker.feature.management.survey.History;
+import io.gokafka.broker.feature.management.survey.Survey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,8 @@ final class GroupCalls {
     static Object list(Call call) throws InterruptedException {
         Optional<String> only = call.fields().text("topic");
         Set<String> growing = Set.copyOf(call.backend().surveyor().history().growing());
-        Stream<Row> rows = call.survey().groups().values().stream()
+        Survey survey = call.survey();
+        Stream<Row> rows = survey.groups().values().stream()
                 .filter(group -> call.seesGroup(group.name()))
                 .map(group -> row(
                         group,
@@ -58,8 +60,9 @@ final class GroupCalls {
                         topic -> only.map(topic::equals).orElse(true) && call.seesTopic(topic)))
                 .filter(row -> only.isEmpty() || row.topicCount() > 0);
         return call.page(
-                rows.sorted(call.<Row>order(Map.of("members", Row::members, "lag", row -> (double) row.lag()))),
-                Row::name);
+                        rows.sorted(call.<Row>order(Map.of("members", Row::members, "lag", row -> (double) row.lag()))),
+                        Row::name)
+                .lacking(call.omitted(survey.omittedGroups().total()));
     }
 
     private static Row row(GroupLag group, boolean isGrowing, Predicate<String> counts) {
@@ -78,8 +81,10 @@ final class GroupCalls {
     /** The history is over all its topics, so it is only for who sees them all. */
     static Object describe(Call call) throws InterruptedException {
         DescribeGroup.Result group = group(call);
-        GroupLag surveyed = call.survey().groups().get(group.name());
-        Map<String, Long> lags = surveyed == null ? new TreeMap<>() : surveyed.sumByTopic(GroupLag.Position::lag);
+        Map<String, Long> lags = new TreeMap<>();
+        if (group.type() != GroupType.SHARE) {
+            OffsetCalls.positions(call).forEach(each -> lags.merge(each.topic(), each.lag(), Long::sum));
+        }
         boolean hidesSome = lags.keySet().removeIf(topic -> !call.seesTopic(topic));
         return new View(
                 group.name(),

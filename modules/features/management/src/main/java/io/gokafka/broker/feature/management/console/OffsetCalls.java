@@ -11,6 +11,8 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.management.survey.GroupLag;
+import io.gokafka.broker.feature.management.survey.Survey;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -79,11 +81,19 @@ final class OffsetCalls {
     private static Comparator<TopicPartition> order(Call call) throws InterruptedException {
         Map<TopicPartition, Long> lags = new HashMap<>();
         if (call.fields().text("sort").isPresent()) {
-            Optional.ofNullable(call.survey().groups().get(call.name()))
-                    .ifPresent(group -> group.positions()
-                            .forEach(each -> lags.put(new TopicPartition(each.topic(), each.partition()), each.lag())));
+            positions(call).forEach(each -> lags.put(new TopicPartition(each.topic(), each.partition()), each.lag()));
         }
         return call.order(Map.of("lag", where -> (double) lags.getOrDefault(where, 0L)));
+    }
+
+    /** The group's positions in the last survey. The coordinator is asked for a group that the survey may have left out. */
+    static List<GroupLag.Position> positions(Call call) throws InterruptedException {
+        Survey survey = call.survey();
+        GroupLag surveyed = survey.groups().get(call.name());
+        if (surveyed != null) {
+            return surveyed.positions();
+        }
+        return survey.omittedGroups().total() == 0 ? List.of() : GroupLag.positionsOf(committed(call), survey.topics());
     }
 
     /** A partition without a leader does not hide the others. */

@@ -10,6 +10,14 @@ import java.util.function.Function;
  * @param offset how many come before this part
  */
 record Page<T>(int total, int offset, List<T> items) {
+    /** A part of a list that lacks {@code omitted} entries to save memory. A search does not see those entries. */
+    record Partial<T>(int total, int offset, List<T> items, int omitted) {}
+
+    /** The answer for a list that may lack entries. */
+    Object lacking(int omitted) {
+        return omitted == 0 ? this : new Partial<>(total, offset, items, omitted);
+    }
+
     <R> Page<R> map(Function<T, R> view) {
         return with(items.stream().map(view).toList());
     }

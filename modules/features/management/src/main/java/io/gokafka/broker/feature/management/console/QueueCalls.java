@@ -38,7 +38,8 @@ final class QueueCalls {
                         "waiting", row -> (double) row.waiting().orElse(0),
                         "dead", row -> (double) row.dead().orElse(0),
                         "oldest", row -> (double) row.oldestAgeSeconds().orElse(0))));
-        return call.page(rows, QueueSummary::group);
+        return call.page(rows, QueueSummary::group)
+                .lacking(call.omitted(survey.queues().omitted().total()));
     }
 
     static Object describe(Call call) {

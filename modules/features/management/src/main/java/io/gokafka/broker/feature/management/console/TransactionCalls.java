@@ -27,8 +27,8 @@ final class TransactionCalls {
             boolean old,
             BrokerId coordinator) {}
 
-    /** A page, and the brokers whose producers are missing in it. */
-    private record Listing(int total, int offset, List<Row> items, List<BrokerId> unanswered) {}
+    /** A page, and the brokers whose producers are missing in it. For {@code omitted}, see {@link Page.Partial}. */
+    private record Listing(int total, int offset, List<Row> items, List<BrokerId> unanswered, int omitted) {}
 
     private record View(
             String id,
@@ -62,7 +62,7 @@ final class TransactionCalls {
                                         (Row row) -> -row.openMillis().orElse(-1L))
                                 .thenComparing(Row::id)),
                 Row::id);
-        return new Listing(page.total(), page.offset(), page.items(), all.unanswered());
+        return new Listing(page.total(), page.offset(), page.items(), all.unanswered(), call.omitted(all.omitted()));
     }
 
     static Object describe(Call call) {

@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.management.metrics;
 import io.gokafka.broker.extension.Exposition;
 import io.gokafka.broker.feature.management.survey.GroupLag;
 import io.gokafka.broker.feature.management.survey.PartitionFigures;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -11,10 +12,14 @@ record ExporterMetrics(Exposition out) {
     private static final String GROUP = "consumergroup";
     private static final String TOPIC = "topic";
     private static final String PARTITION = "partition";
+    private static final int SLICE_POSITIONS = 100;
+
+    /** Some positions of a group. One group can have megabytes of samples. */
+    private record Slice(String group, List<GroupLag.Position> positions) {}
 
     void groups(List<GroupLag> groups) {
         out.gauge("kafka_consumergroup_members", "Members of a group.");
-        groups.forEach(group -> out.add(group.members(), GROUP, group.name()));
+        out.addEach(groups, group -> out.add(group.members(), GROUP, group.name()));
         positions(groups, "kafka_consumergroup_current_offset", "The committed offset", GroupLag.Position::offset);
         positions(
                 groups,
@@ -24,24 +29,41 @@ record ExporterMetrics(Exposition out) {
         out.gauge(
                 "gokafka_consumergroup_deleted_unread",
                 "Offsets between a group's committed offsets and the logs' starts.");
-        groups.forEach(group -> group.sumByTopic(GroupLag.Position::deleted)
-                .forEach((topic, sum) -> out.add(sum, GROUP, group.name(), TOPIC, topic)));
+        out.addEach(
+                groups,
+                group -> group.sumByTopic(GroupLag.Position::deleted)
+                        .forEach((topic, sum) -> out.add(sum, GROUP, group.name(), TOPIC, topic)));
     }
 
     private void positions(List<GroupLag> groups, String name, String help, ToLongFunction<GroupLag.Position> value) {
         out.gauge(name, help + ".");
-        groups.forEach(group -> group.positions()
-                .forEach(each -> out.add(
-                        value.applyAsLong(each),
-                        GROUP,
-                        group.name(),
-                        PARTITION,
-                        Integer.toString(each.partition()),
-                        TOPIC,
-                        each.topic())));
+        out.addEach(
+                slices(groups),
+                slice -> slice.positions()
+                        .forEach(each -> out.add(
+                                value.applyAsLong(each),
+                                GROUP,
+                                slice.group(),
+                                PARTITION,
+                                Integer.toString(each.partition()),
+                                TOPIC,
+                                each.topic())));
         out.untyped(name + "_sum", help + ", summed over a topic."); // promtool refuses gauges of such a name
-        groups.forEach(group ->
-                group.sumByTopic(value).forEach((topic, sum) -> out.add(sum, GROUP, group.name(), TOPIC, topic)));
+        out.addEach(
+                groups,
+                group -> group.sumByTopic(value)
+                        .forEach((topic, sum) -> out.add(sum, GROUP, group.name(), TOPIC, topic)));
+    }
+
+    private static List<Slice> slices(List<GroupLag> groups) {
+        List<Slice> slices = new ArrayList<>();
+        for (GroupLag group : groups) {
+            List<GroupLag.Position> all = group.positions();
+            for (int from = 0; from < all.size(); from += SLICE_POSITIONS) {
+                slices.add(new Slice(group.name(), all.subList(from, Math.min(all.size(), from + SLICE_POSITIONS))));
+            }
+        }
+        return slices;
     }
 
     void partitions(List<PartitionFigures> partitions) {
@@ -73,7 +95,13 @@ record ExporterMetrics(Exposition out) {
     private void each(
             List<PartitionFigures> partitions, String name, String help, ToLongFunction<PartitionFigures> value) {
         out.gauge(name, help);
-        partitions.forEach(p -> out.add(
-                value.applyAsLong(p), PARTITION, Integer.toString(p.state().partition()), TOPIC, p.topic()));
+        out.addEach(
+                partitions,
+                p -> out.add(
+                        value.applyAsLong(p),
+                        PARTITION,
+                        Integer.toString(p.state().partition()),
+                        TOPIC,
+                        p.topic()));
     }
 }

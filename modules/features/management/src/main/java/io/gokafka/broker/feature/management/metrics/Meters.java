@@ -157,10 +157,10 @@ public final class Meters {
         Map<String, DescribeUsage.Traffic> traffic = new TreeMap<>(traffic());
         traffic.keySet().removeIf(isHiddenTopic);
         out.counter("gokafka_topic_records_in_total", "Records that clients have produced to this broker.");
-        traffic.forEach((topic, counted) -> out.add(counted.recordsIn(), "topic", topic));
+        out.addEach(traffic.entrySet(), each -> out.add(each.getValue().recordsIn(), "topic", each.getKey()));
         out.counter("gokafka_topic_in_bytes_total", "Bytes of those records, as they are stored.");
-        traffic.forEach((topic, counted) -> out.add(counted.bytesIn(), "topic", topic));
+        out.addEach(traffic.entrySet(), each -> out.add(each.getValue().bytesIn(), "topic", each.getKey()));
         out.counter("gokafka_topic_out_bytes_total", "Bytes that clients have fetched from this broker.");
-        traffic.forEach((topic, counted) -> out.add(counted.bytesOut(), "topic", topic));
+        out.addEach(traffic.entrySet(), each -> out.add(each.getValue().bytesOut(), "topic", each.getKey()));
     }
 }

@@ -10,6 +10,7 @@ import io.gokafka.broker.extension.Exposition;
 import io.gokafka.broker.extension.FeatureMetrics;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.LocalUsage;
+import io.gokafka.broker.feature.management.survey.Omitted;
 import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.feature.management.survey.Surveyor;
 import io.gokafka.broker.feature.management.survey.TopicFigures;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /**
  * {@code /metrics}. It asks nobody: what needs other brokers comes from the last {@link Survey}. A group is told by its coordinator, and a
@@ -37,7 +39,7 @@ public record MetricsPage(
         LongSupplier elections,
         List<FeatureMetrics> features,
         IncidentMetrics incidents) {
-    /** The page without the topics and groups that the client is denied. A large page takes megabytes and CPU time. */
+    /** The page without the topics and groups that the client is denied. A large page is written while it is sent. */
     public HttpAnswer answer(HttpRequest request, Denials denials) {
         Map<String, String> parameters = request.parameters();
         Exposition out = new Exposition(request.header("accept").contains("application/openmetrics-text"));
@@ -51,6 +53,7 @@ public record MetricsPage(
         if (survey.time() > 0) {
             cluster(survey, out);
             topics(survey, whole, out);
+            omitted(survey, whole, out);
         }
         FeatureMetrics.Surveyed surveyed = new FeatureMetrics.Surveyed(
                 survey.time(),
@@ -69,7 +72,22 @@ public record MetricsPage(
                     .filter(each -> each.isKnown() && (whole || each.isLedBy(self)))
                     .toList());
         }
-        return out.toAnswer();
+        return out.toAnswer(heldBytes(survey));
+    }
+
+    /** The page's own lists, and a share of the survey, which a slow reader keeps in memory. */
+    private static long heldBytes(Survey survey) {
+        long rows = (long) survey.topics().size()
+                + survey.groups().size()
+                + survey.queues().partitions().size();
+        return 200 * rows + 16 * (survey.offsets() + survey.status().counts().partitions());
+    }
+
+    private void omitted(Survey survey, boolean whole, Exposition out) {
+        ToIntFunction<Omitted> count = omitted -> whole ? omitted.total() : omitted.on(self);
+        out.gauge("gokafka_metrics_omitted_groups", "Groups that this page leaves out to save memory.");
+        out.add(count.applyAsInt(survey.omittedGroups()), "type", "consumer");
+        out.add(count.applyAsInt(survey.queues().omitted()), "type", "share");
     }
 
     private static boolean isAsked(Map<String, String> parameters, String parameter) {
@@ -149,15 +167,18 @@ public record MetricsPage(
     private void topics(Survey survey, boolean whole, Exposition out) {
         Collection<TopicFigures> topics = survey.topics().values();
         out.gauge("gokafka_topic_size_bytes", "What the replicas on this broker take on disk.");
-        topics.forEach(topic -> out.add(topic.sum(each -> each.bytesOn(self)), "topic", topic.name()));
+        out.addEach(topics, topic -> out.add(topic.sum(each -> each.bytesOn(self)), "topic", topic.name()));
         out.gauge(
                 "gokafka_topic_missing_replicas",
                 "Replicas that are not in sync, of the partitions that this broker leads.");
-        topics.forEach(
+        out.addEach(
+                topics,
                 topic -> out.add(topic.sum(each -> each.isLedBy(self) ? each.missing() : 0), "topic", topic.name()));
         out.gauge("kafka_topic_partitions", "Partitions of a topic; told by the leader of its first one.");
-        topics.stream()
-                .filter(topic -> whole || topic.partitions().getFirst().isLedBy(self))
-                .forEach(topic -> out.add(topic.partitions().size(), "topic", topic.name()));
+        out.addEach(
+                topics.stream()
+                        .filter(topic -> whole || topic.partitions().getFirst().isLedBy(self))
+                        .toList(),
+                topic -> out.add(topic.partitions().size(), "topic", topic.name()));
     }
 }

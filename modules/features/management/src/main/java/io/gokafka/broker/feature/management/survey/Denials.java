@@ -31,15 +31,15 @@ public record Denials(Rights rights, RequestContext client) {
         topics.keySet().removeIf(this::hidesTopic);
         Map<String, GroupLag> groups = new LinkedHashMap<>(survey.groups());
         groups.keySet().removeIf(group -> rights.isDenied(client, Right.group(Operation.DESCRIBE, group)));
-        groups.replaceAll((name, group) -> new GroupLag(
-                name,
-                group.coordinator(),
-                group.state(),
-                group.members(),
-                group.positions().stream()
-                        .filter(position -> topics.containsKey(position.topic()))
-                        .toList()));
-        return new Survey(survey.time(), survey.hasMetadataLeader(), survey.status(), topics, groups, queues(survey));
+        groups.replaceAll((_, group) -> group.only(topics.keySet()));
+        return new Survey(
+                survey.time(),
+                survey.hasMetadataLeader(),
+                survey.status(),
+                topics,
+                groups,
+                queues(survey),
+                survey.omittedGroups());
     }
 
     private QueueSurvey queues(Survey survey) {

@@ -2,22 +2,27 @@ package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.ConsumerLag;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.GroupState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
  * A consumer group in a survey.
  *
+ * @param rank the place among the coordinator's groups, from 0: first those with members, then those with the latest commits
  * @param positions by topic and partition; without partitions whose end no broker has told
  */
-public record GroupLag(String name, BrokerId coordinator, GroupState state, int members, List<Position> positions) {
+public record GroupLag(
+        String name, BrokerId coordinator, int rank, GroupState state, int members, List<Position> positions) {
     /**
      * A group's place in a partition.
      *
@@ -27,19 +32,39 @@ public record GroupLag(String name, BrokerId coordinator, GroupState state, int 
      */
     public record Position(String topic, int partition, long offset, long lag, long deleted) {}
 
-    static GroupLag of(DescribeUsage.Group group, BrokerId coordinator, Map<String, TopicFigures> topics) {
+    static GroupLag of(DescribeUsage.Group group, BrokerId coordinator, int rank, Map<String, TopicFigures> topics) {
+        return new GroupLag(
+                group.name(), coordinator, rank, group.state(), group.members(), positionsOf(group.offsets(), topics));
+    }
+
+    /** The positions of committed offsets, by topic and partition. */
+    public static List<Position> positionsOf(Map<TopicPartition, Long> offsets, Map<String, TopicFigures> topics) {
         List<Position> positions = new ArrayList<>();
-        new TreeMap<>(group.offsets())
+        new TreeMap<>(offsets)
                 .forEach((where, offset) -> Optional.ofNullable(topics.get(where.topic()))
                         .flatMap(topic -> topic.partition(where.partition()))
                         .filter(partition -> partition.isKnown() && offset >= 0)
                         .ifPresent(partition -> positions.add(new Position(
-                                where.topic(),
+                                partition.topic(), // one string for all groups
                                 where.partition(),
                                 offset,
                                 ConsumerLag.of(offset, partition.start(), partition.end()),
                                 Math.max(0, partition.start() - offset)))));
-        return new GroupLag(group.name(), coordinator, group.state(), group.members(), positions);
+        return List.copyOf(positions);
+    }
+
+    /** The group with the positions of only some topics. Copies nothing when all positions are kept. */
+    GroupLag only(Set<String> topics) {
+        Predicate<Position> isKept = each -> topics.contains(each.topic());
+        return positions.stream().allMatch(isKept)
+                ? this
+                : new GroupLag(
+                        name,
+                        coordinator,
+                        rank,
+                        state,
+                        members,
+                        positions.stream().filter(isKept).toList());
     }
 
     /** The sum of a figure for each topic, by name. */

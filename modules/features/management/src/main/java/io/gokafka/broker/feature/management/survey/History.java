@@ -2,20 +2,22 @@ package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.request.DescribeUsage;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The cluster's rates and each group's lag over the last half hour or more, in memory. Safe for use by several threads. */
 public final class History {
     private static final int POINTS = 180;
     private static final long SPACING_MILLIS = 10_000;
-    private static final int MOST_GROUPS = 10_000;
+    private static final int SERIES_BYTES = POINTS * Double.BYTES + 128;
     private static final long TREND_MILLIS = 300_000;
     private static final long SHORTEST_TREND_MILLIS = 120_000;
     private static final double[] NONE = {};
@@ -30,6 +32,18 @@ public final class History {
     private Map<String, double[]> lags = Map.of();
     private List<String> growing = List.of();
 
+    private final long maxBytes;
+
+    /** A history within its share of the heap. */
+    public History() {
+        this(SurveyBudget.OF_HEAP.history());
+    }
+
+    /** The groups of the lowest {@linkplain GroupLag#rank ranks} have a series, as far as the bytes suffice. */
+    History(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
     /** The last point is always the newest survey. It is replaced until it is far enough from the one before. */
     synchronized void add(Survey survey) {
         int last = times.length - 1;
@@ -40,11 +54,11 @@ public final class History {
                 rates,
                 Map.of("recordsIn", traffic.recordsIn(), "bytesIn", traffic.bytesIn(), "bytesOut", traffic.bytesOut()),
                 replaces);
-        lags = extended(
-                lags,
-                survey.groups().values().stream()
-                        .collect(Collectors.toMap(GroupLag::name, group -> (double) group.lag())),
-                replaces);
+        Map<String, Double> ranked = new LinkedHashMap<>();
+        survey.groups().values().stream()
+                .sorted(Comparator.comparingInt(GroupLag::rank))
+                .forEachOrdered(group -> ranked.put(group.name(), (double) group.lag()));
+        lags = extended(lags, ranked, replaces);
         growing = lags.entrySet().stream()
                 .filter(each -> grows(times, each.getValue()))
                 .map(Map.Entry::getKey)
@@ -53,26 +67,31 @@ public final class History {
     }
 
     /** A series that has no value now gets a gap, as while a coordinator changes. It ends when it is all gaps. */
-    private static Map<String, double[]> extended(
-            Map<String, double[]> all, Map<String, Double> values, boolean replaces) {
+    private Map<String, double[]> extended(Map<String, double[]> all, Map<String, Double> values, boolean replaces) {
         Map<String, double[]> next = new HashMap<>();
-        Stream.concat(values.keySet().stream(), all.keySet().stream())
-                .distinct()
-                .limit(MOST_GROUPS)
-                .forEach(name -> {
-                    double[] series =
-                            with(all.getOrDefault(name, NONE), values.getOrDefault(name, Double.NaN), replaces);
-                    if (values.containsKey(name) || !Arrays.stream(series).allMatch(Double::isNaN)) {
-                        next.put(name, series);
-                    }
-                });
+        Set<String> names = new LinkedHashSet<>(values.keySet());
+        names.addAll(all.keySet());
+        long bytes = 0;
+        for (String name : names) {
+            bytes += SERIES_BYTES + 2L * name.length();
+            if (bytes > maxBytes) {
+                break;
+            }
+            double[] series = with(all.getOrDefault(name, NONE), values.getOrDefault(name, Double.NaN), replaces);
+            if (values.containsKey(name) || !Arrays.stream(series).allMatch(Double::isNaN)) {
+                next.put(name, series);
+            }
+        }
         return next;
     }
 
     private static double[] with(double[] series, double value, boolean replaces) {
-        double[] next = replaces && series.length > 0
-                ? series
-                : Arrays.copyOfRange(series, series.length < POINTS ? 0 : 1, series.length + 1);
+        double[] next = series;
+        if (series.length == POINTS && !replaces) {
+            System.arraycopy(series, 1, series, 0, POINTS - 1);
+        } else if (series.length == 0 || !replaces) {
+            next = Arrays.copyOf(series, series.length + 1);
+        }
         next[next.length - 1] = value;
         return next;
     }

@@ -9,6 +9,7 @@ import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.disk.DiskStates;
 import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.contract.Shortlist;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.security.BrokerSecurity;
@@ -83,10 +84,12 @@ public final class LocalUsage {
         return disks.with(BrokerReport.DiskState.STALLED);
     }
 
-    /** All figures; waits up to a second for the coordinators of groups. */
-    public DescribeUsage.Result describe() {
-        List<DescribeUsage.Group> coordinated =
-                groups.groups(); // first: offsets must not be ahead of the high watermarks
+    /** All figures; waits up to two seconds for the coordinators of groups. */
+    public DescribeUsage.Result describe(DescribeUsage request) {
+        long limit = SurveyBudget.OF_HEAP.ownGroups();
+        // Groups come first: offsets must not be ahead of the high watermarks.
+        Shortlist.Selection<DescribeUsage.Group> coordinated =
+                groups.groups(request.maxGroupBytes() > 0 ? Math.min(request.maxGroupBytes(), limit) : limit);
         List<DescribeUsage.Log> logs = new ArrayList<>();
         for (HostedPartition each : hosted.all()) {
             try {
@@ -107,7 +110,8 @@ public final class LocalUsage {
                 warnings(),
                 logs,
                 traffic.get(),
-                coordinated);
+                coordinated.items(),
+                coordinated.omitted());
     }
 
     private List<String> warnings() {

@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.management.survey;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeQueues;
-import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -17,7 +16,7 @@ final class QueueReader {
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     private final Surveyor.Sources from;
-    private final Map<BrokerId, List<QueueFigures>> told = new ConcurrentHashMap<>();
+    private final Map<BrokerId, DescribeQueues.Result> told = new ConcurrentHashMap<>();
     private List<Thread> asking = List.of();
 
     private QueueReader(Surveyor.Sources from) {
@@ -44,14 +43,13 @@ final class QueueReader {
     }
 
     private void ask(BrokerId broker) {
+        long ofPeer = SurveyBudget.OF_HEAP.queuesOfPeer(from.cluster().brokers().size());
         try {
             told.put(
                     broker,
                     broker.equals(from.self())
-                            ? from.queues().queues()
-                            : from.peers()
-                                    .ask(broker, new DescribeQueues(), ANSWER)
-                                    .partitions());
+                            ? from.queues().queues(SurveyBudget.OF_HEAP.ownQueues())
+                            : from.peers().ask(broker, new DescribeQueues(ofPeer), ANSWER));
         } catch (RequestException | InterruptedException e) {
             LOG.log(Level.DEBUG, "{0} has not told its share groups: {1}", broker, e.getMessage());
         }

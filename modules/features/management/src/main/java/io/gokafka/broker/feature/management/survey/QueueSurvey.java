@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.QueueFigures;
 import java.util.Collections;
 import java.util.HashSet;
@@ -16,9 +17,10 @@ import java.util.stream.Collectors;
  * The share groups in a survey. Immutable.
  *
  * @param groups by name, sorted
+ * @param omitted the share groups that {@code groups} lacks
  */
-public record QueueSurvey(Map<String, Group> groups) {
-    static final QueueSurvey NONE = new QueueSurvey(Map.of());
+public record QueueSurvey(Map<String, Group> groups, Omitted omitted) {
+    static final QueueSurvey NONE = new QueueSurvey(Map.of(), Omitted.NONE);
 
     /** A share group, and the broker that has told of it. */
     public record Group(BrokerId coordinator, List<QueueFigures> partitions) {}
@@ -26,12 +28,13 @@ public record QueueSurvey(Map<String, Group> groups) {
     private record Head(String group, String topic, int partition, long startOffset) {}
 
     /** Two brokers may tell of one group while its state changes its leader. The group then counts once. */
-    static QueueSurvey of(Map<BrokerId, List<QueueFigures>> told) {
+    static QueueSurvey of(Map<BrokerId, DescribeQueues.Result> told) {
         Map<String, Group> groups = new TreeMap<>();
-        told.forEach((broker, figures) -> figures.stream()
+        told.forEach((broker, figures) -> figures.partitions().stream()
                 .collect(Collectors.groupingBy(QueueFigures::group))
                 .forEach((name, partitions) -> groups.put(name, new Group(broker, List.copyOf(partitions)))));
-        return new QueueSurvey(Collections.unmodifiableMap(groups));
+        return new QueueSurvey(
+                Collections.unmodifiableMap(groups), Omitted.of(told, DescribeQueues.Result::omittedGroups));
     }
 
     /** The partitions of all groups. */
@@ -47,7 +50,7 @@ public record QueueSurvey(Map<String, Group> groups) {
         kept.replaceAll((_, group) -> new Group(
                 group.coordinator(), group.partitions().stream().filter(isKept).toList()));
         kept.values().removeIf(group -> group.partitions().isEmpty());
-        return new QueueSurvey(Collections.unmodifiableMap(kept));
+        return new QueueSurvey(Collections.unmodifiableMap(kept), omitted);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.LinkSummary;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param topics by name, sorted
  * @param groups by name, sorted
  * @param queues the share groups. {@link Denials#status} sums them up for a client, so {@code status} lacks them
+ * @param omittedGroups the consumer groups that {@code groups} lacks
  */
 public record Survey(
         long time,
@@ -24,7 +26,8 @@ public record Survey(
         DescribeStatus.Result status,
         Map<String, TopicFigures> topics,
         Map<String, GroupLag> groups,
-        QueueSurvey queues) {
+        QueueSurvey queues,
+        Omitted omittedGroups) {
     static final Survey NONE = new Survey(
             0,
             false,
@@ -37,7 +40,8 @@ public record Survey(
                     List.of("This broker is starting, and has no figures yet.")),
             Map.of(),
             Map.of(),
-            QueueSurvey.NONE);
+            QueueSurvey.NONE,
+            Omitted.NONE);
 
     /** The same survey with the state of balance and repair, and with what needs attention there. */
     Survey with(DescribeBalance.Result balance) {
@@ -51,7 +55,7 @@ public record Survey(
                         .toList(),
                 Optional.of(balance),
                 status.links());
-        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues, omittedGroups);
     }
 
     /** The same survey with the links, and with what needs attention there. */
@@ -66,7 +70,7 @@ public record Survey(
                         .toList(),
                 status.balance(),
                 links);
-        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues, omittedGroups);
     }
 
     /** The same survey with more that needs attention. */
@@ -82,7 +86,7 @@ public record Survey(
                 status.links(),
                 status.queues(),
                 status.backups());
-        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues, omittedGroups);
     }
 
     /** The same survey with the backups, and with what needs attention there. */
@@ -99,7 +103,22 @@ public record Survey(
                 status.links(),
                 status.queues(),
                 Optional.of(backups));
-        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues);
+        return new Survey(time, hasMetadataLeader, whole, topics, groups, queues, omittedGroups);
+    }
+
+    /** How many offsets the listed consumer groups have. */
+    public long offsets() {
+        return groups.values().stream()
+                .mapToLong(group -> group.positions().size())
+                .sum();
+    }
+
+    /** The time until the next survey while somebody looks. The time grows with the work, so surveys take a small share of a processor. */
+    Duration interval() {
+        long partitions =
+                (long) status.counts().partitions() + queues.partitions().size();
+        return Duration.ofMillis(
+                2000 + partitions / 2 + (offsets() + status.counts().groups()) / 20);
     }
 
     /** All partitions, by topic and number. */

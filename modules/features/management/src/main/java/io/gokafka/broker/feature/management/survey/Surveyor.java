@@ -18,6 +18,7 @@ import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Makes the surveys. While somebody looks, there is one every 2 s, and 1 s later for each 2,000 partitions. While nobody does, they are
+ * Makes the surveys. While somebody looks, there is one in each {@link Survey#interval}. While nobody does, they are
  * eight times as far apart, so that an idle cluster stays idle.
  *
  * <p>Threading: one worker makes them; the rest is safe for use by several threads.
@@ -60,6 +61,7 @@ public final class Surveyor {
     private final AtomicReference<CountDownLatch> next = new AtomicReference<>(new CountDownLatch(1));
     private Map<BrokerId, DescribeUsage.Result> usageBefore = Map.of();
     private volatile Survey latest = Survey.NONE;
+    private volatile long intervalNanos = Survey.NONE.interval().toNanos();
     private volatile long madeAt = System.nanoTime();
     private volatile long watchedUntil = madeAt;
     private volatile boolean isOutdated = true;
@@ -101,10 +103,7 @@ public final class Surveyor {
     }
 
     private boolean isDue(int factor) {
-        return System.nanoTime() - madeAt
-                >= TimeUnit.MILLISECONDS.toNanos(
-                                2000L + latest.status().counts().partitions() / 2)
-                        * factor;
+        return System.nanoTime() - madeAt >= intervalNanos * factor;
     }
 
     private void pass() throws InterruptedException {
@@ -122,10 +121,18 @@ public final class Surveyor {
                 .with(from.links().fetch())
                 .withAttention(from.tiering().attention());
         latest = from.backups().fetch().map(linked::with).orElse(linked);
-        usageBefore = readings.usage();
+        intervalNanos = latest.interval().toNanos();
+        usageBefore = new HashMap<>(readings.usage());
+        usageBefore.replaceAll((_, usage) -> forRates(usage));
         history.add(latest);
         madeAt = System.nanoTime();
         next.getAndSet(new CountDownLatch(1)).countDown();
+    }
+
+    /** Only what the next survey needs stays in memory. */
+    private static DescribeUsage.Result forRates(DescribeUsage.Result usage) {
+        return new DescribeUsage.Result(
+                usage.version(), usage.uptime(), usage.disk(), List.of(), List.of(), usage.traffic(), List.of());
     }
 
     private Readings read() throws InterruptedException {
@@ -156,7 +163,7 @@ public final class Surveyor {
                 .filter(broker -> broker.alive() && !broker.id().equals(from.self()))
                 .map(broker -> Thread.startVirtualThread(() -> ask(broker.id(), usage)))
                 .toList();
-        usage.put(from.self(), from.usage().describe());
+        usage.put(from.self(), from.usage().describe(new DescribeUsage()));
         for (Thread thread : asking) {
             thread.join();
         }
@@ -164,8 +171,10 @@ public final class Surveyor {
     }
 
     private void ask(BrokerId broker, Map<BrokerId, DescribeUsage.Result> usage) {
+        long maxGroupBytes =
+                SurveyBudget.OF_HEAP.groupsOfPeer(from.cluster().brokers().size());
         try {
-            usage.put(broker, from.peers().ask(broker, new DescribeUsage(), ANSWER));
+            usage.put(broker, from.peers().ask(broker, new DescribeUsage(maxGroupBytes), ANSWER));
         } catch (RequestException | InterruptedException e) {
             LOG.log(Level.DEBUG, "{0} has not told its figures: {1}", broker, e.getMessage());
         }

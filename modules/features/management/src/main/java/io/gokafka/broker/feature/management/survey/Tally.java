@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Makes a survey from readings and from those before them. Pure; for one use. */
 final class Tally {
     private final Readings now;
+    private final Omitted omitted;
     private final Map<String, Traffic> topicRates = new HashMap<>();
     private final Map<BrokerId, Traffic> brokerRates = new HashMap<>();
     private final Map<String, TopicFigures> topics = new LinkedHashMap<>();
@@ -30,6 +30,7 @@ final class Tally {
 
     private Tally(Readings now) {
         this.now = now;
+        omitted = Omitted.of(now.usage(), DescribeUsage.Result::omittedGroups);
     }
 
     static Survey of(Readings now, Map<BrokerId, DescribeUsage.Result> usageBefore, Survey before) {
@@ -38,16 +39,21 @@ final class Tally {
                 .forEach((broker, usage) -> Optional.ofNullable(usageBefore.get(broker))
                         .ifPresent(earlier -> tally.addRates(broker, usage, earlier)));
         tally.addTopics();
-        now.usage()
-                .forEach((broker, usage) -> usage.groups()
-                        .forEach(group -> tally.groups.put(group.name(), GroupLag.of(group, broker, tally.topics))));
+        now.usage().forEach((broker, usage) -> tally.addGroups(broker, usage.groups()));
         return new Survey(
                 now.time(),
                 now.cluster().metadataLeader().isPresent(),
                 tally.status(before),
                 Collections.unmodifiableMap(tally.topics),
                 Collections.unmodifiableMap(tally.groups),
-                now.queues());
+                now.queues(),
+                tally.omitted);
+    }
+
+    private void addGroups(BrokerId coordinator, List<DescribeUsage.Group> ranked) {
+        for (int rank = 0; rank < ranked.size(); rank++) {
+            groups.put(ranked.get(rank).name(), GroupLag.of(ranked.get(rank), coordinator, rank, topics));
+        }
     }
 
     /** By the broker's own uptime, which no clock disturbs. After a restart there is no rate this once. */
@@ -101,7 +107,10 @@ final class Tally {
                 all.size(),
                 count(all, each -> each.state().leader().isEmpty()),
                 count(all, PartitionFigures::isUnderReplicated),
-                groups.size() + now.queues().groups().size());
+                groups.size()
+                        + now.queues().groups().size()
+                        + omitted.total()
+                        + now.queues().omitted().total());
         return new DescribeStatus.Result(
                 now.cluster().clusterId(),
                 now.cluster().brokers().stream()
@@ -110,8 +119,16 @@ final class Tally {
                 counts,
                 brokerRates.values().stream().reduce(Traffic.NONE, Traffic::plus),
                 MoveEstimates.of(now, this::partition, before),
-                Stream.concat(Attention.of(now, all).stream(), now.queues().attention(before.queues()).stream())
-                        .toList());
+                attention(all, before));
+    }
+
+    private List<String> attention(List<PartitionFigures> all, Survey before) {
+        List<String> sentences = new ArrayList<>(Attention.of(now, all));
+        QueueSurvey queues = now.queues();
+        queues.attention(before.queues()).ifPresent(sentences::add);
+        omitted.attention("consumer groups", groups.size()).ifPresent(sentences::add);
+        queues.omitted().attention("share groups", queues.groups().size()).ifPresent(sentences::add);
+        return sentences;
     }
 
     private DescribeStatus.Broker broker(BrokerInfo broker, List<PartitionFigures> all) {

@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TallyTest {
@@ -148,6 +150,39 @@ class TallyTest {
         assertEquals(
                 List.of(new DescribeStatus.Move(ORDERS, List.of(B), 300, 1100, OptionalLong.of(8))),
                 now.status().moves());
+    }
+
+    private static Survey withGroups(int omitted, Stream<String> names) {
+        DescribeUsage.Result base = usage(1, 100);
+        List<DescribeUsage.Group> groups = names.map(
+                        name -> new DescribeUsage.Group(name, GroupState.EMPTY, 0, Map.of(ORDERS, 40L)))
+                .toList();
+        return first(Map.of(
+                A,
+                new DescribeUsage.Result(
+                        "1", base.uptime(), base.disk(), List.of(), base.logs(), Map.of(), groups, omitted)));
+    }
+
+    @Test
+    void omittedGroupsAreCountedAndMakeSurveysRarer() {
+        Survey survey = withGroups(99_999, Stream.of("billing"));
+
+        assertEquals(100_000, survey.status().counts().groups());
+        assertTrue(survey.status().attention().getLast().contains("leave out 99999 of 100000 consumer groups"));
+        assertEquals(Duration.ofSeconds(7), survey.interval());
+    }
+
+    @Test
+    void fullHistoryKeepsTheGroupsThatTheCoordinatorListsFirst() {
+        History history = new History(8000);
+        history.add(withGroups(0, IntStream.range(0, 100).mapToObj(n -> "g" + (99 - n))));
+
+        assertEquals(
+                List.of(95, 96, 97, 98, 99),
+                IntStream.range(0, 100)
+                        .filter(n -> !history.lag("g" + n).isEmpty())
+                        .boxed()
+                        .toList());
     }
 
     @Test

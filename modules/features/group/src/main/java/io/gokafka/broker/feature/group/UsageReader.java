@@ -1,0 +1,112 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.broker.feature.contract.Shortlist;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.state.StoredOffset;
+import io.gokafka.broker.state.StateOperations;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads one coordinator's consumer groups for the figures of lag. Leadership is not confirmed. The groups of all coordinators are ranked first,
+ * so only the offsets of the chosen groups are copied. Safe for use by several threads; nothing blocks.
+ */
+record UsageReader(StateOperations<GroupsState> operations, Descriptions descriptions, OffsetDecisions offsets) {
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(1);
+    private static final int GROUP_BYTES = 800;
+    private static final int OFFSET_BYTES = 200;
+
+    /** Groups with members all have this time. Their names decide then, so their series do not come and go with each commit. */
+    private static final long IN_USE = Long.MAX_VALUE;
+
+    private record Candidate(UsageReader reader, ListGroups.Group brief, long lastUse, long bytes) {
+        String name() {
+            return brief.name();
+        }
+    }
+
+    /** Never fails. A chosen group whose offsets do not arrive in time counts as omitted. */
+    static CompletableFuture<Shortlist.Selection<DescribeUsage.Group>> read(List<UsageReader> readers, long maxBytes) {
+        Shortlist<Candidate> best = new Shortlist<>(
+                maxBytes,
+                Candidate::bytes,
+                Comparator.comparingLong(Candidate::lastUse).reversed().thenComparing(Candidate::name));
+        return onEach(readers, (reader, state) -> reader.offer(state, best)).thenCompose(_ -> copy(best.selection()));
+    }
+
+    private static CompletableFuture<Shortlist.Selection<DescribeUsage.Group>> copy(
+            Shortlist.Selection<Candidate> chosen) {
+        Map<UsageReader, List<Candidate>> byReader = chosen.items().stream()
+                .collect(Collectors.groupingBy(Candidate::reader, LinkedHashMap::new, Collectors.toList()));
+        Map<String, DescribeUsage.Group> copies = new ConcurrentHashMap<>();
+        return onEach(
+                        byReader.keySet(),
+                        (reader, state) -> byReader.getOrDefault(reader, List.of())
+                                .forEach(each -> copies.put(each.name(), reader.usageOf(each.brief(), state))))
+                .thenApply(_ -> {
+                    List<DescribeUsage.Group> groups = chosen.items().stream()
+                            .flatMap(each -> Stream.ofNullable(copies.get(each.name())))
+                            .toList();
+                    return new Shortlist.Selection<>(
+                            groups, chosen.omitted() + chosen.items().size() - groups.size());
+                });
+    }
+
+    private static CompletableFuture<Void> onEach(
+            Collection<UsageReader> readers, BiConsumer<UsageReader, GroupsState> step) {
+        return CompletableFuture.allOf(readers.stream()
+                .filter(reader -> reader.operations.isLeaderReady())
+                .map(reader -> reader.operations
+                        .readUnconfirmed(state -> {
+                            step.accept(reader, state);
+                            return true;
+                        })
+                        .exceptionally(_ -> false)
+                        .completeOnTimeout(false, STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void offer(GroupsState state, Shortlist<Candidate> best) {
+        Stream.concat(state.groups().stream(), descriptions.classic().unstored(state))
+                .filter(group -> !group.isShare())
+                .forEach(group -> best.offer(candidate(group)));
+    }
+
+    /** Each series of an offset repeats the names of its group and topic, so long names count for each offset. */
+    private Candidate candidate(Group group) {
+        ListGroups.Group brief = descriptions.brief(group);
+        long lastCommit = 0;
+        long bytes = GROUP_BYTES + 2L * group.name().length();
+        for (Map.Entry<TopicPartition, StoredOffset> each : group.offsets().entrySet()) {
+            lastCommit = Math.max(lastCommit, each.getValue().offset().commitTime());
+            bytes +=
+                    OFFSET_BYTES + group.name().length() + each.getKey().topic().length();
+        }
+        return new Candidate(this, brief, brief.members() > 0 ? IN_USE : lastCommit, bytes);
+    }
+
+    private DescribeUsage.Group usageOf(ListGroups.Group brief, GroupsState state) {
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        offsets.fetch(state.group(brief.name()), new FetchOffsets(brief.name(), Optional.empty()))
+                .offsets()
+                .forEach((read, offset) -> committed.put(read, offset.offset()));
+        return new DescribeUsage.Group(brief.name(), brief.state(), brief.members(), committed);
+    }
+}

@@ -1,0 +1,35 @@
+package io.gokafka.broker.feature.management.survey;
+
+import io.gokafka.api.BrokerId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/** How many groups did not fit into a survey, by their coordinators. Immutable. */
+public record Omitted(Map<BrokerId, Integer> byBroker) {
+    static final Omitted NONE = new Omitted(Map.of());
+
+    static <T> Omitted of(Map<BrokerId, T> answers, ToIntFunction<T> count) {
+        return new Omitted(answers.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> count.applyAsInt(each.getValue()))));
+    }
+
+    /** The omitted groups of one coordinator. */
+    public int on(BrokerId broker) {
+        return byBroker.getOrDefault(broker, 0);
+    }
+
+    /** The omitted groups of the cluster. */
+    public int total() {
+        return byBroker.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    Optional<String> attention(String kind, int listed) {
+        return total() == 0
+                ? Optional.empty()
+                : Optional.of("The figures leave out " + total() + " of " + (total() + listed) + " " + kind
+                        + " to save memory, the least recently used first. Delete unused groups by 'gokafka groups delete',"
+                        + " or raise GOKAFKA_HEAP.");
+    }
+}
