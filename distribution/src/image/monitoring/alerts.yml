@@ -203,6 +203,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Dead letters of group {{ $labels.group }} cannot be written, and the queue will stop behind them. Check the dead-letter topic."
+      - alert: GokafkaClientStateNearLimit
+        expr: (min_over_time(gokafka_client_state_used_ratio[5m]) >= 0.75) * on (job, instance, state) group_left (client) gokafka_client_state_source
+        labels: {severity: warning}
+        annotations:
+          summary: "The memory for {{ $labels.state }} on {{ $labels.instance }} is {{ $value | humanizePercentage }} full.{{ if $labels.client }} Client {{ $labels.client }} adds most.{{ end }} Let applications reuse their group ids, producers and transactional ids, or raise GOKAFKA_HEAP. 'gokafka status' has the steps."
       - alert: GokafkaMembersKeepTimingOut
         expr: sum by (job) (increase(gokafka_group_member_timeouts_total[5m])) > 0
         for: 15m

@@ -143,6 +143,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="GokafkaBackupTooOld",job="k"}', value: 1}
           - {labels: '{alertname="GokafkaBackupFailing",job="k"}', value: 1}
+  - name: a client fills the memory for groups
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_client_state_used_ratio{job="k",instance="a",state="groups"}', values: 0.8x30}
+      - {series: 'gokafka_client_state_source{job="k",instance="a",state="groups",client="cache-*"}', values: 1x30}
+      - {series: 'gokafka_client_state_used_ratio{job="k",instance="a",state="producers"}', values: 0.6x30}
+      - {series: 'gokafka_client_state_source{job="k",instance="a",state="producers"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (alertname, state, client) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GokafkaClientStateNearLimit",state="groups",client="cache-*"}', value: 1}
   - name: tiered storage that fails in one cluster, and works in another
     interval: 1m
     input_series:

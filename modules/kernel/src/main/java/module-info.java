@@ -25,6 +25,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.clock;
     exports io.gokafka.broker.extension;
     exports io.gokafka.broker.http;
+    exports io.gokafka.broker.limit;
     exports io.gokafka.broker.thread;
     exports io.gokafka.broker.transfer;
 

@@ -189,7 +189,9 @@ public enum ErrorCode {
     /** The object store has no backup with this id. */
     UNKNOWN_BACKUP(false),
     /** The object store is not set, does not answer or refuses; or an object is missing or damaged. The message says which. */
-    OBJECT_STORE_FAILED(false);
+    OBJECT_STORE_FAILED(false),
+    /** The broker has no memory for one more group or transactional id; nothing was done. The message has the remedy. */
+    STATE_LIMIT_REACHED(false);
 
     private final boolean retriable;
 

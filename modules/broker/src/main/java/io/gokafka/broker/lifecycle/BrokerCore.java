@@ -271,6 +271,7 @@ final class BrokerCore implements AutoCloseable {
                 new UnsavedBytes(),
                 installed.find(SchemaCheck.class).orElse(SchemaCheck.NONE),
                 installed.find(TieredReads.class).orElse(TieredReads.NONE));
+        services.tables().limits().forEach(installed::addLimit);
         PartitionFactory factory = new PartitionFactory(
                 storage,
                 topic -> defaults.with(metadata.image().configsOf(topic, config.id()))

@@ -45,16 +45,18 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
     private final TopicPartition name;
     private final Replica replica;
     private final StateMachine<?> machine;
+    private final ReplicatedState state;
     private final C coordinator;
     private final PartitionReader reader;
     private volatile boolean closed;
 
     private <S extends ReplicatedState> CoordinatorPartition(
-            CoordinatorType<S, C> type, TopicPartition name, Replica replica) {
+            CoordinatorType<S, C> type, S state, TopicPartition name, Replica replica) {
+        this.state = state;
         this.name = name;
         this.replica = replica;
-        StateMachine<S> started = StateMachine.start(
-                type.newState().get(), new ReplayLog(replica), type.clock(), type.name() + "-" + name, (_, _) -> {});
+        StateMachine<S> started =
+                StateMachine.start(state, new ReplayLog(replica), type.clock(), type.name() + "-" + name, (_, _) -> {});
         this.machine = started;
         this.coordinator = type.newCoordinator().apply(new CoordinatorContext<>(name, started, this::leaderTerm));
         this.reader = new PartitionReader(replica);
@@ -67,12 +69,14 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
      *
      * @throws RuntimeException when the store or the snapshot cannot be read; the store is closed then
      */
-    public static <C extends Coordinator> CoordinatorPartition<C> open(
-            CoordinatorType<?, C> type, TopicPartition name, LogId id, Storage storage, LogConfig config) {
+    public static <S extends ReplicatedState, C extends Coordinator> CoordinatorPartition<C> open(
+            CoordinatorType<S, C> type, TopicPartition name, LogId id, Storage storage, LogConfig config) {
         ReplicaStore store = storage.open(id, config);
+        S state = type.newState().get();
         try {
-            return new CoordinatorPartition<>(type, name, Replica.create(id, store));
+            return new CoordinatorPartition<>(type, state, name, Replica.create(id, store));
         } catch (RuntimeException e) {
+            release(state);
             store.close(); // so that a damaged store can be set aside
             throw e;
         }
@@ -141,7 +145,14 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
             machine.close();
             coordinator.onLeadership(false); // else requests that the coordinator holds back would wait for ever
         } finally {
+            release(state);
             replica.close();
+        }
+    }
+
+    private static void release(ReplicatedState state) {
+        if (state instanceof BudgetedState budgeted) {
+            budgeted.memory().close();
         }
     }
 }

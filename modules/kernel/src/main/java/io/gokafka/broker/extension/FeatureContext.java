@@ -1,6 +1,7 @@
 package io.gokafka.broker.extension;
 
 import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.limit.StateLimit;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
@@ -29,6 +30,7 @@ public final class FeatureContext {
     private final List<HttpRoutes> routes = new ArrayList<>();
     private final List<FeatureMetrics> metrics = new CopyOnWriteArrayList<>();
     private final List<Supplier<List<String>>> warnings = new CopyOnWriteArrayList<>();
+    private final List<StateLimit> limits = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Object> services = new HashMap<>();
     private final Set<Class<?>> missed = new HashSet<>();
 
@@ -36,6 +38,7 @@ public final class FeatureContext {
     public FeatureContext(KernelServices kernel) {
         this.kernel = kernel;
         this.states = new PortableStates(kernel);
+        metrics.add(new StateLimitMetrics(limits));
     }
 
     /** The parts of the kernel. A feature may keep them. */
@@ -89,6 +92,12 @@ public final class FeatureContext {
      */
     public void addWarnings(Supplier<List<String>> source) {
         warnings.add(source);
+    }
+
+    /** Shows a limit of clients' state in the metrics, and in the warnings when the limit is near. */
+    public void addLimit(StateLimit limit) {
+        limits.add(limit);
+        addWarnings(() -> limit.warning().stream().toList());
     }
 
     /** Gives the present warnings of all sources, also of the sources that are added later. A feature may keep this object. */

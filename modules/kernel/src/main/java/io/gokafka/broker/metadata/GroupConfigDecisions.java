@@ -1,5 +1,6 @@
 package io.gokafka.broker.metadata;
 
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.ErrorCode;
@@ -18,7 +19,7 @@ final class GroupConfigDecisions {
     private static final int MAX_NAME = Short.MAX_VALUE;
 
     /** The metadata is in the memory of every broker: room for tens of thousands of groups with names as people give them. */
-    private static final long MAX_CHARACTERS = 8 << 20;
+    private static final long MAX_CHARACTERS = Math.min(8 << 20, MemoryAccount.HEAP.partOfHeap(64));
 
     private static final long PER_GROUP = 100;
 

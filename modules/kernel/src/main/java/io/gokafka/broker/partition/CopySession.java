@@ -142,17 +142,14 @@ public final class CopySession implements AutoCloseable {
                     ErrorCode.DISK_FULL,
                     "the disks of the partition's followers are full; copying goes on when there is space");
         }
-        if (batch.isTransactional() && !batch.isControl() && !tracker.hasRoomFor(batch.producerId())) {
-            throw end(
-                    ErrorCode.OVERLOADED,
-                    "the copy takes no new producer: " + tracker.budget().whyNoProducer());
+        if (batch.isTransactional() && !batch.isControl() && !tracker.hasRoomFor(batch)) {
+            close();
+            throw tracker.budget().refuseProducer("the copy");
         }
         boolean aborts = batch.isControl() && ControlBatch.of(batch).type() == ControlBatch.Type.ABORT;
         if (aborts && !tracker.budget().hasRoomForTransaction()) {
-            throw end(
-                    ErrorCode.OVERLOADED,
-                    "the copy takes no more aborted transactions: "
-                            + tracker.budget().whyNoTransaction());
+            close();
+            throw tracker.budget().refuseTransaction("the copy");
         }
     }
 

@@ -219,6 +219,7 @@ public final class Partition implements HostedPartition {
      * producers.
      */
     public void maintain() {
+        writer.refusals().expire(services.clock().millis());
         tracker.forgetSilent(services.clock().reachedMillis(), producerExpiration());
         TopicConfig topic = config;
         long due = dueOffset(); // on followers too, so that a new leader knows which records were due already
@@ -283,8 +284,7 @@ public final class Partition implements HostedPartition {
 
     private Duration producerExpiration() {
         Duration usual = services.producerExpiration().get();
-        boolean isShort =
-                tracker.budget().isShortOfRoomForProducers() && usual.compareTo(SHORT_PRODUCER_EXPIRATION) > 0;
+        boolean isShort = tracker.budget().producers().isHalfFull() && usual.compareTo(SHORT_PRODUCER_EXPIRATION) > 0;
         return isShort ? SHORT_PRODUCER_EXPIRATION : usual;
     }
 
@@ -315,6 +315,7 @@ public final class Partition implements HostedPartition {
                 replica.close();
             } finally {
                 tracker.release();
+                writer.refusals().close();
             }
         }
     }

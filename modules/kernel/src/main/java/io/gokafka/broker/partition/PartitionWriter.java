@@ -10,6 +10,7 @@ import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.broker.topic.TopicConfig;
@@ -70,6 +71,16 @@ public final class PartitionWriter {
         this.services = services;
         this.config = config;
         this.inSync = new InSyncReplicas(replica, services.reachable());
+    }
+
+    /** Notes who sends a batch, so that a warning can name the client that fills the broker's tables; cheap. */
+    public void noteSender(RecordBatch batch, RequestContext client) {
+        services.tables().noteSender(batch, client);
+    }
+
+    /** The producers whose batches were refused. */
+    RefusedBatches refusals() {
+        return gaps.refusals();
     }
 
     /** Appends a batch outside of transactions; the future fails with {@link RequestException} or {@link ConsensusException}. */
@@ -238,10 +249,8 @@ public final class PartitionWriter {
 
     private Proposal proposeNext(Submission submission) {
         RecordBatch batch = submission.batch();
-        if (!tracker.hasRoomFor(batch.producerId())) {
-            throw new RequestException(
-                    ErrorCode.OVERLOADED,
-                    name + " takes no new producer: " + tracker.budget().whyNoProducer());
+        if (!tracker.hasRoomFor(batch)) {
+            throw tracker.budget().refuseProducer(name.toString());
         }
         if (batch.isTransactional()) {
             if (!transactions.isOpen(batch, tracker.transactions())) {
@@ -267,9 +276,7 @@ public final class PartitionWriter {
 
     private Proposal ask(Submission submission) {
         if (!tracker.budget().hasRoomForTransaction()) {
-            throw new RequestException(
-                    ErrorCode.OVERLOADED,
-                    name + " takes no new transaction: " + tracker.budget().whyNoTransaction());
+            throw tracker.budget().refuseTransaction(name.toString());
         }
         TransactionGate.Question question = transactions.ask(submission.batch());
         Proposal outcome = question.add(submission);

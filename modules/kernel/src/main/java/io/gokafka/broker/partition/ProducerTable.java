@@ -9,12 +9,15 @@ import io.gokafka.broker.partition.ProducerEntry.End;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +31,56 @@ final class ProducerTable {
     /** The most producers that a partition remembers. */
     static final int MAX_PRODUCERS = 10_000;
 
+    private static final long OUTDATED_MILLIS = Duration.ofDays(1).toMillis();
+
     /** Ordered by the last batch: the producer that has been silent longest comes first. */
-    private final LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>();
+    private LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>();
 
     private final TransactionTable transactions;
+
+    /** The producers of all tables of the broker, of which this table has added {@link #counted}. */
+    private AtomicLong total = new AtomicLong();
+
+    private int counted;
+    private int largestSize;
+    private long turnover;
 
     /** @param transactions the transactions of the same log */
     ProducerTable(TransactionTable transactions) {
         this.transactions = transactions;
+    }
+
+    /** Whether a batch shows that its producer has written before, even if no table remembers the producer. */
+    static boolean isOfEstablishedProducer(RecordBatch batch) {
+        return batch.baseSequence() > 0 || batch.producerEpoch() > 0;
+    }
+
+    /** Moves this table's producers from the present sum to another sum. */
+    synchronized void countIn(AtomicLong sum) {
+        total.addAndGet(-counted);
+        total = sum;
+        counted = producers.size();
+        total.addAndGet(counted);
+    }
+
+    /** How many producers were added or forgotten since this table was created or restored. */
+    synchronized long turnover() {
+        return turnover;
+    }
+
+    private void sizeChanged() {
+        int change = producers.size() - counted;
+        if (change == 0) {
+            return;
+        }
+        largestSize = Math.max(largestSize, counted);
+        counted += change;
+        total.addAndGet(change);
+        turnover += Math.abs(change);
+        if (counted < largestSize / 4) {
+            producers = new LinkedHashMap<>(producers); // a map never shrinks its array
+            largestSize = counted;
+        }
     }
 
     /** Notes a batch that is in the log now. */
@@ -45,8 +90,9 @@ final class ProducerTable {
         }
         ProducerEntry before = producers.remove(batch.producerId());
         producers.put(batch.producerId(), after(before, batch, now));
+        sizeChanged();
         if (producers.size() > MAX_PRODUCERS) {
-            forget(Long.MAX_VALUE, 1);
+            shrinkTo(producers.size() - 1);
         }
     }
 
@@ -61,27 +107,57 @@ final class ProducerTable {
 
     synchronized void forget(long producerId) {
         producers.remove(producerId);
+        sizeChanged();
     }
 
     /** Forgets the producers that were last seen before a time. */
     synchronized void forgetSilentSince(long time) {
-        forget(time, Integer.MAX_VALUE);
+        forget(producer -> producer.lastSeen() < time, Integer.MAX_VALUE, 0);
     }
 
-    /** Forgets up to {@code atMost} producers that were last seen before a time, the longest silent first. */
-    private void forget(long time, int atMost) {
+    /** Forgets the longest silent producers beyond a number. A tenth of that number is kept for producers that have written repeatedly. */
+    synchronized void shrinkTo(int size) {
+        forget(_ -> true, producers.size() - size, size / 10);
+    }
+
+    /**
+     * Forgets short-lived producers whose records are a day older than the latest batch. A replica that replays a long log sees all producers at the
+     * same time, and only the records' timestamps tell their age. Clients choose the timestamps, so this rule is only for a nearly full broker.
+     */
+    synchronized void forgetOutdated() {
+        if (producers.size() > ProducerBudget.FEW_PRODUCERS) {
+            ProducerEntry latest = producers.lastEntry().getValue();
+            long before = Math.min(latest.lastTimestamp(), latest.lastSeen()) - OUTDATED_MILLIS;
+            forget(
+                    producer -> producer.lastTimestamp() < before
+                            && producer.recent().size() < ProducerEntry.KEPT,
+                    producers.size() - ProducerBudget.FEW_PRODUCERS,
+                    0);
+        }
+    }
+
+    /**
+     * Forgets up to {@code atMost} producers, the longest silent first, and stops at the first producer that is not due.
+     *
+     * @param spared so many producers are passed over when they have written repeatedly
+     */
+    private void forget(Predicate<ProducerEntry> isDue, int atMost, int spared) {
+        int toSpare = spared;
         Iterator<Map.Entry<Long, ProducerEntry>> oldest = producers.entrySet().iterator();
         int left = atMost;
         while (left > 0 && oldest.hasNext()) {
             Map.Entry<Long, ProducerEntry> producer = oldest.next();
-            if (producer.getValue().lastSeen() >= time) {
-                return;
+            if (!isDue.test(producer.getValue())) {
+                break;
             }
-            if (transactions.open(producer.getKey()).isEmpty()) {
+            if (toSpare > 0 && producer.getValue().recent().size() > 1) {
+                toSpare--;
+            } else if (transactions.open(producer.getKey()).isEmpty()) {
                 oldest.remove();
                 left--;
             }
         }
+        sizeChanged();
     }
 
     synchronized Optional<ProducerEntry> get(long producerId) {
@@ -94,6 +170,7 @@ final class ProducerTable {
 
     synchronized void clear() {
         producers.clear();
+        sizeChanged();
     }
 
     synchronized List<DescribeProducers.Producer> describe() {

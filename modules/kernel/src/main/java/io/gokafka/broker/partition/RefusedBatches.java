@@ -76,13 +76,45 @@ final class RefusedBatches {
     }
 
     /** The producer that has been silent longest is first. */
-    private final LinkedHashMap<ProducerIdentity, Retries> producers = new LinkedHashMap<>();
+    private LinkedHashMap<ProducerIdentity, Retries> producers = new LinkedHashMap<>();
+
+    private final ProducerBudget budget;
+    private boolean isClosed;
+
+    RefusedBatches(ProducerBudget budget) {
+        this.budget = budget;
+    }
+
+    /** Forgets the producers that have given up. */
+    synchronized void expire(long nowMillis) {
+        while (!producers.isEmpty() && producers.firstEntry().getValue().isGivenUp(nowMillis)) {
+            forget(producers.firstEntry().getKey());
+        }
+    }
+
+    /** The partition is closed, and counts no more in the budget. */
+    synchronized void close() {
+        count(-producers.size());
+        isClosed = true;
+    }
+
+    private void forget(ProducerIdentity producer) {
+        producers.remove(producer);
+        count(-1);
+        if (producers.isEmpty()) {
+            producers = new LinkedHashMap<>(); // a map never shrinks its array
+        }
+    }
+
+    private void count(int change) {
+        if (!isClosed) {
+            budget.addRetrying(change);
+        }
+    }
 
     /** A batch has arrived in a term; called once for each arrival, before anything can refuse the batch. */
     synchronized void arrived(RecordBatch batch, long term, long nowMillis) {
-        while (!producers.isEmpty() && producers.firstEntry().getValue().isGivenUp(nowMillis)) {
-            producers.pollFirstEntry();
-        }
+        expire(nowMillis);
         Retries retries = producers.isEmpty() ? null : producers.get(producer(batch));
         if (retries == null) {
             return;
@@ -99,8 +131,11 @@ final class RefusedBatches {
     synchronized void refused(RecordBatch batch, long term, long nowMillis) {
         Retries known = producers.get(producer(batch));
         remember(batch, known == null ? new Retries(batch.baseSequence(), term) : known, nowMillis);
-        if (producers.size() > MOST) {
-            producers.pollFirstEntry();
+        if (known == null) {
+            count(1);
+            if (producers.size() > (budget.hasRoomForRetrying() ? MOST : ProducerBudget.FEW_PRODUCERS)) {
+                forget(producers.firstEntry().getKey());
+            }
         }
     }
 
@@ -133,7 +168,7 @@ final class RefusedBatches {
         }
         int next = RecordBatch.addSequence(batch.lastSequence(), 1);
         if (isBefore(retries.furthest, next)) {
-            producers.remove(producer(batch));
+            forget(producer(batch));
         } else {
             retries.earliest = next;
             retries.attempts = 0;

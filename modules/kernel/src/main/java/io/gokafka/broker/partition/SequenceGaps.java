@@ -40,12 +40,17 @@ final class SequenceGaps {
     private final Replica replica;
     private final StateTracker tracker;
     private final PartitionServices services;
-    private final RefusedBatches refusals = new RefusedBatches();
+    private final RefusedBatches refusals;
 
     SequenceGaps(Replica replica, StateTracker tracker, PartitionServices services) {
         this.replica = replica;
         this.tracker = tracker;
         this.services = services;
+        this.refusals = new RefusedBatches(services.tables().producers());
+    }
+
+    RefusedBatches refusals() {
+        return refusals;
     }
 
     /** An idempotent producer's batch has arrived; called before anything can refuse the batch. */
@@ -60,6 +65,10 @@ final class SequenceGaps {
 
     /** Like {@link #refused(RecordBatch)}, and notes whether the batch was invalid. */
     void refused(RecordBatch batch, RuntimeException why) {
+        if (batch.baseSequence() == 0 && !tracker.hasRoomFor(batch)) {
+            // A flood of newcomers must take no memory. A later batch of this producer is refused and remembered.
+            return;
+        }
         refused(batch);
         if (why instanceof RequestException refusal && INVALID.contains(refusal.code())) {
             refusals.foundInvalid(batch);

@@ -12,10 +12,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: for one thread at a time.
  */
 final class SnapshotSchedule {
+    /** A snapshot costs a sync. Fewer new and forgotten producers than these are not worth one. */
+    private static final int MIN_TURNOVER = 32;
+
     private final SnapshotSaver saver;
     private final UnsavedBytes.Share unsaved;
     private int lastImageBytes;
     private boolean wanted;
+    private long savedTurnover;
     private @Nullable Image uncommitted;
 
     SnapshotSchedule(SnapshotSaver saver, UnsavedBytes.Share unsaved) {
@@ -36,7 +40,7 @@ final class SnapshotSchedule {
     /** Takes an image if one is due. The state has all entries up to the index. */
     void afterAppend(long index, PartitionState state) {
         if (wanted || (uncommitted == null && unsaved.isSnapshotDue(lastImageBytes))) {
-            uncommitted = new Image(index, state.image());
+            uncommitted = image(index, state);
             lastImageBytes = uncommitted.bytes().length;
             unsaved.clear();
             wanted = false;
@@ -56,7 +60,20 @@ final class SnapshotSchedule {
     void saveCommitted(long index, PartitionState state) {
         wanted = false;
         unsaved.clear();
-        saver.later(new Image(index, state.image()));
+        saver.later(image(index, state));
+    }
+
+    private Image image(long index, PartitionState state) {
+        savedTurnover = state.producers().turnover();
+        return new Image(index, state.image());
+    }
+
+    /**
+     * Whether many producers have come or gone since the last image. Only a snapshot knows when a producer was last seen: a replay takes each
+     * producer in the log for a recent one.
+     */
+    boolean isOutdatedBy(ProducerTable producers) {
+        return producers.turnover() - savedTurnover >= Math.max(MIN_TURNOVER, producers.size() / 4);
     }
 
     /** The log was truncated or replaced: the image that waits may hold entries that are gone. */
@@ -64,8 +81,9 @@ final class SnapshotSchedule {
         uncommitted = null;
     }
 
-    /** Bytes count from now: the state was restored from the last snapshot, or the partition is closed. */
+    /** Bytes and producers count from now: the state was restored from the last snapshot, or the partition is closed. */
     void forgetBytes() {
+        savedTurnover = 0;
         unsaved.clear();
     }
 }

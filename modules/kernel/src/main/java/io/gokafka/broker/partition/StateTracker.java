@@ -175,14 +175,15 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     }
 
     /** Whether a producer's batch may be appended: the producer is known, has no id, or the broker has room for one more. Cheap. */
-    boolean hasRoomFor(long producerId) {
-        return budget.hasRoomForProducer()
-                || producerId == RecordBatch.NO_PRODUCER_ID
-                || producers().get(producerId).isPresent();
+    boolean hasRoomFor(RecordBatch batch) {
+        return batch.producerId() == RecordBatch.NO_PRODUCER_ID
+                || budget.producers().hasRoom()
+                || budget.producers().admitsWhenFull(batch, producers());
     }
 
     private void countTables() {
-        budget.set(state.transactions().abortedCount(), state.producers().size());
+        budget.setAborted(state.transactions().abortedCount());
+        budget.producers().enforce(state.producers());
     }
 
     /** Up to where the log is to be compacted. */
@@ -286,10 +287,13 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         // nothing to save: the next start reads the log
     }
 
-    /** Forgets producers that have been silent for long. */
+    /** Forgets producers that have been silent for long, and keeps a crash from bringing many of them back. */
     synchronized void forgetSilent(long now, Duration silence) {
         producers().forgetSilentSince(now - silence.toMillis());
         countTables();
+        if (schedule.isOutdatedBy(state.producers())) {
+            saveSoon();
+        }
     }
 
     /** Saves a snapshot soon, so that more of the log can be dropped. With uncommitted entries, the image is taken after the next append. */
@@ -371,6 +375,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         Optional<Snapshot> snapshot = snapshots.load();
         state = new PartitionState(clock);
         state.restore(snapshot.map(Snapshot::state).orElse(new byte[0]));
+        budget.setProducers(state.producers());
         positions.forgetUncommitted();
         positions.restored(state);
         LogBounds bounds = log.bounds();
@@ -379,6 +384,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         schedule.forgetBytes();
         while (seenIndex < bounds.lastIndex()) {
             scan(bounds.lastIndex());
+            countTables();
         }
         positions.committed(commitIndex, state.transactions());
         positions.updateStableOffset(state.transactions());

@@ -1,6 +1,13 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.limit.StateLimit;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the tables that all partitions of a broker keep in memory: aborted transactions and idempotent producers. Every replica counts. A follower
@@ -18,14 +25,22 @@ public final class TableBudget {
     /** A partition with more than {@code 1 / LARGE_PART} of the broker's limit of aborted transactions is refused before the others. */
     private static final int LARGE_PART = 256;
 
+    private static final StateLimit.Kind ABORTED = new StateLimit.Kind(
+            "aborted-transactions",
+            "transactions",
+            "Aborted transactions count until their records are deleted or compacted. Mend the application that"
+                    + " aborts, or shorten the retention of its topics.");
+
     private final long mostAborted;
-    private final long mostProducers;
+
     private final AtomicLong aborted = new AtomicLong();
-    private final AtomicLong producers = new AtomicLong();
+    private final ProducerBudget producers;
+    private final StateLimit abortedLimit;
 
     TableBudget(long mostAborted, long mostProducers) {
         this.mostAborted = mostAborted;
-        this.mostProducers = mostProducers;
+        this.producers = new ProducerBudget(mostProducers);
+        this.abortedLimit = new StateLimit(ABORTED, () -> (double) aborted.get() / (mostAborted - mostAborted / 4));
     }
 
     /** The budget for a heap of this many bytes. */
@@ -38,6 +53,25 @@ public final class TableBudget {
         return ofHeap(Long.MAX_VALUE);
     }
 
+    /** The limits, for the broker's status and metrics. */
+    public List<StateLimit> limits() {
+        return List.of(producers.limit(), abortedLimit);
+    }
+
+    ProducerBudget producers() {
+        return producers;
+    }
+
+    /** Notes the client of a batch that may add to a table; cheap for other batches. */
+    void noteSender(RecordBatch batch, RequestContext client) {
+        if (batch.producerId() != RecordBatch.NO_PRODUCER_ID && !ProducerTable.isOfEstablishedProducer(batch)) {
+            producers.limit().askedBy(client);
+        }
+        if (batch.isTransactional() && batch.baseSequence() == 0) {
+            abortedLimit.askedBy(client);
+        }
+    }
+
     /** Creates an empty share for one partition. */
     Share share() {
         return new Share();
@@ -46,19 +80,33 @@ public final class TableBudget {
     /** One partition's use of the budget. */
     final class Share implements AutoCloseable {
         private volatile int ownAborted;
-        private int ownProducers;
+        private @Nullable ProducerTable ownProducers;
         private boolean isClosed;
 
         private Share() {}
 
-        /** Notes the present sizes of the partition's tables. */
-        synchronized void set(int abortedNow, int producersNow) {
-            if (!isClosed && (abortedNow != ownAborted || producersNow != ownProducers)) {
-                aborted.addAndGet((long) abortedNow - ownAborted);
-                producers.addAndGet((long) producersNow - ownProducers);
-                ownAborted = abortedNow;
-                ownProducers = producersNow;
+        /** Notes how many aborted transactions the partition has. */
+        synchronized void setAborted(int count) {
+            if (!isClosed && count != ownAborted) {
+                aborted.addAndGet((long) count - ownAborted);
+                ownAborted = count;
             }
+        }
+
+        /** Counts this table instead of the partition's earlier table. */
+        synchronized void setProducers(@Nullable ProducerTable table) {
+            if (ownProducers != null) {
+                producers.remove(ownProducers);
+            }
+            ownProducers = isClosed ? null : table;
+            if (ownProducers != null) {
+                producers.add(ownProducers);
+            }
+        }
+
+        /** The budget that the producers of all partitions share. */
+        ProducerBudget producers() {
+            return producers;
         }
 
         /** Whether a transaction may begin. Any transaction may add an aborted transaction to the table. */
@@ -74,34 +122,24 @@ public final class TableBudget {
                     || (ownAborted > 0 && aborted.get() >= mostAborted / 2);
         }
 
-        /** Whether a producer that the partition does not know may write to it. */
-        boolean hasRoomForProducer() {
-            return producers.get() < mostProducers;
+        /** The refusal of a partition that has no room for a transaction. */
+        RequestException refuseTransaction(String partition) {
+            return abortedLimit.refusal(
+                    ErrorCode.OVERLOADED,
+                    "a new transaction in " + partition + ", which remembers " + ownAborted
+                            + " aborted transactions of at most " + TransactionTable.MOST_ABORTED);
         }
 
-        /** Whether silent producers should be forgotten early: half of the broker's room is used. */
-        boolean isShortOfRoomForProducers() {
-            return producers.get() >= mostProducers / 2;
-        }
-
-        /** Says why no transaction may begin, and what helps. */
-        String whyNoTransaction() {
-            return "it remembers " + ownAborted + " aborted transactions of at most " + TransactionTable.MOST_ABORTED
-                    + ", and its broker " + aborted.get() + " of at most " + mostAborted
-                    + ". They are forgotten when their records are deleted or compacted; a larger GOKAFKA_HEAP lets the"
-                    + " broker remember more";
-        }
-
-        /** Says why no producer may begin, and what helps. */
-        String whyNoProducer() {
-            return "its broker remembers " + producers.get() + " producers in all partitions, of at most "
-                    + mostProducers + ". Silent ones are forgotten soon; use fewer producers, or a larger GOKAFKA_HEAP";
+        /** The refusal of a partition that has no room for a producer. */
+        RequestException refuseProducer(String partition) {
+            return producers.limit().refusal(ErrorCode.OVERLOADED, "a new producer in " + partition);
         }
 
         /** The partition is closed, and its tables count no more. */
         @Override
         public synchronized void close() {
-            set(0, 0);
+            setAborted(0);
+            setProducers(null);
             isClosed = true;
         }
     }

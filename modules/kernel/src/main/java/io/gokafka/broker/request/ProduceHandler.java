@@ -25,6 +25,7 @@ final class ProduceHandler implements Handler<Produce, Produce.Result> {
             case Partition p
             when p.replica().isLeader() -> {
                 Failures.checkBegun(p.replica());
+                p.writer().noteSender(request.batch(), context);
                 yield p.writer().produce(request.batch(), request.acks(), request.timeout(), request.transaction());
             }
             case Partition p ->

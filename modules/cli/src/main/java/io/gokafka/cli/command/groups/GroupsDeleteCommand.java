@@ -1,14 +1,44 @@
 package io.gokafka.cli.command.groups;
 
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
-/** Deletes a group. */
+/** Deletes a group, or all groups without members whose names have a prefix. */
 public final class GroupsDeleteCommand extends ClientCommand {
+    /** Deletions that run at the same time share their syncs. */
+    private static final int CONCURRENT_DELETIONS = 32;
+
+    @Parameter(
+            names = "--prefix",
+            order = 1,
+            placeholder = "TEXT",
+            description = "Instead of NAME: all groups without members whose names begin with this text")
+    private @Nullable String prefix;
+
+    @Parameter(names = "--dry-run", order = 2, description = "With --prefix: list the groups, and delete nothing")
+    private boolean isDryRun;
+
     @Override
     public ExitCode run(Invocation invocation) {
+        if (prefix != null) {
+            deleteAll(invocation, prefix);
+            return ExitCode.OK;
+        }
+        if (isDryRun) {
+            throw CliException.usage("--dry-run needs --prefix; 'gokafka groups describe NAME' shows a single group");
+        }
         String name = invocation.plain().last("NAME");
         try (GokafkaClient client = connection.connect(invocation)) {
             client.groups().delete(name);
@@ -18,5 +48,65 @@ public final class GroupsDeleteCommand extends ClientCommand {
                 "deleted group " + name,
                 json -> json.object().field("deleted", name).endObject());
         return ExitCode.OK;
+    }
+
+    private void deleteAll(Invocation invocation, String start) {
+        invocation.plain().end();
+        if (start.isEmpty()) {
+            throw CliException.usage(
+                    "--prefix is empty, and would match all groups; give the beginning of their names");
+        }
+        try (GokafkaClient client = connection.connect(invocation)) {
+            List<ListGroups.Group> matching = client.groups().list().stream()
+                    .filter(group -> group.name().startsWith(start))
+                    .toList();
+            List<String> unused = matching.stream()
+                    .filter(group -> group.members() == 0)
+                    .map(ListGroups.Group::name)
+                    .toList();
+            List<String> deleted = isDryRun
+                    ? unused
+                    : unused.stream()
+                            .gather(Gatherers.mapConcurrent(CONCURRENT_DELETIONS, name -> deleteIfUnused(client, name)))
+                            .flatMap(Optional::stream)
+                            .toList();
+            show(invocation, deleted, matching.size() - deleted.size());
+        }
+    }
+
+    /** Returns the name when the group is gone, and nothing when a member has joined since the listing. */
+    private static Optional<String> deleteIfUnused(GokafkaClient client, String name) {
+        try {
+            client.groups().delete(name);
+        } catch (RequestException e) {
+            if (e.code() == ErrorCode.GROUP_NOT_EMPTY) {
+                return Optional.empty();
+            }
+            if (e.code() != ErrorCode.UNKNOWN_GROUP) {
+                throw e;
+            }
+        }
+        return Optional.of(name);
+    }
+
+    private void show(Invocation invocation, List<String> deleted, int kept) {
+        if (isDryRun && !output.isJson()) {
+            Table table = Table.of("GROUP");
+            deleted.forEach(table::row);
+            output.show(invocation.out(), () -> table, _ -> {});
+        }
+        String counts = deleted.size() + " of " + (deleted.size() + kept) + " matching groups"
+                + (kept > 0 ? "; the others have members" : "");
+        output.showLine(
+                invocation.out(),
+                isDryRun ? "nothing was changed: would delete " + counts : "deleted " + counts,
+                json -> {
+                    json.object()
+                            .name("dryRun")
+                            .value(isDryRun)
+                            .field("kept", kept)
+                            .strings("groups", deleted)
+                            .endObject();
+                });
     }
 }

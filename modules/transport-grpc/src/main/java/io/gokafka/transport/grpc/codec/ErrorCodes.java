@@ -79,6 +79,7 @@ public final class ErrorCodes {
                     INCONSISTENT_GROUP_PROTOCOL,
                     UNRELEASED_INSTANCE_ID,
                     GROUP_FULL,
+                    STATE_LIMIT_REACHED,
                     SECURITY_DISABLED,
                     GROUP_SUBSCRIBED_TO_TOPIC,
                     INVALID_TRANSACTION_STATE -> Status.Code.FAILED_PRECONDITION;

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.log;
 
+import io.gokafka.api.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.apache.kafka.common.requests.FetchMetadata;
  */
 final class FetchSessions {
     /** A partition takes some 150 bytes beside its topic's name, and some 450 more while its client is connected. */
-    private static final int MOST_PARTITIONS = 200_000;
+    private static final int MOST_PARTITIONS = (int) Math.min(200_000, MemoryAccount.HEAP.partOfHeap(2 << 10));
 
     private static final long UNUSED_NANOS = Duration.ofMinutes(2).toNanos();
 

@@ -1,9 +1,11 @@
 package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.RequestContext;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -45,4 +47,11 @@ public interface ShareGroups {
      *     future completes, and stays when the future fails
      */
     void beforeDeletion(Function<String, CompletableFuture<Void>> deleteState);
+
+    /**
+     * Names what admits a share group that a member's join would create. Called at most once, while features are installed.
+     *
+     * @param admit gets the group's name and the member's client, must not block, and refuses by a {@code RequestException}
+     */
+    void beforeCreation(BiConsumer<String, RequestContext> admit);
 }

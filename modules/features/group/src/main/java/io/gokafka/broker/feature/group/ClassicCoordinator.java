@@ -15,6 +15,7 @@ import io.gokafka.broker.coordinator.CoordinatorResult;
 import io.gokafka.broker.coordinator.Decider;
 import io.gokafka.broker.feature.group.classic.ClassicDescription;
 import io.gokafka.broker.feature.group.classic.ClassicGeneration;
+import io.gokafka.broker.feature.group.classic.ClassicHeapSize;
 import io.gokafka.broker.feature.group.classic.ClassicLimits;
 import io.gokafka.broker.feature.group.classic.ClassicRules;
 import io.gokafka.broker.feature.group.classic.LiveGroup;
@@ -106,8 +107,12 @@ final class ClassicCoordinator {
             });
             ShareDecisions.refuseIfShare(state.group(request.group()), ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
             if (live.isIdle()) {
-                checkRoom(state, request.group());
+                checkRoom(state, request.group(), caller);
             }
+            state.checkGrowth(
+                    request.group(),
+                    ClassicHeapSize.growthBy(
+                            request, state.group(request.group()).classic()));
             return live.join(request, caller);
         });
     }
@@ -117,7 +122,13 @@ final class ClassicCoordinator {
      * INCONSISTENT_GROUP_PROTOCOL}, {@code REBALANCE_IN_PROGRESS}, {@code RECORD_TOO_LARGE}, or as storing does.
      */
     Attempt<SyncGroup.Result> sync(SyncGroup request) {
-        return new Attempt<>(request.group(), (state, live) -> live.sync(request));
+        return new Attempt<>(request.group(), (state, live) -> {
+            state.checkGrowth(
+                    request.group(),
+                    ClassicHeapSize.growthBy(
+                            request, state.group(request.group()).classic()));
+            return live.sync(request);
+        });
     }
 
     /** Fails with {@code UNKNOWN_MEMBER}, {@code FENCED_INSTANCE_ID}, {@code ILLEGAL_GENERATION}, {@code REBALANCE_IN_PROGRESS}. */
@@ -156,6 +167,7 @@ final class ClassicCoordinator {
         if (!leading) {
             var _ = operations.readUnconfirmed(state -> {
                 groups.belongTo(now);
+                state.countUnstored(groups.bytes());
                 return true;
             });
         }
@@ -256,6 +268,7 @@ final class ClassicCoordinator {
                         : result;
             } finally {
                 groups.close(live);
+                state.countUnstored(groups.bytes());
             }
         }
 
@@ -281,7 +294,7 @@ final class ClassicCoordinator {
     }
 
     /** A new group takes its place with the first join, though it is stored with the first assignment only. */
-    private void checkRoom(GroupsState state, String name) {
+    private void checkRoom(GroupsState state, String name, RequestContext caller) {
         if (groups.size() > MAX_GROUPS) {
             throw new RequestException(
                     ErrorCode.OVERLOADED, "more than " + MAX_GROUPS + " groups are at work here: try again later");
@@ -292,6 +305,7 @@ final class ClassicCoordinator {
                 && stored + groups.count(known -> state.group(known).isVoid()) > maxGroups) {
             throw GroupWriter.full(name, maxGroups);
         }
+        state.admit(name, caller);
     }
 
     private static List<StateRecord> records(String name, Optional<ClassicGeneration> change) {
@@ -316,6 +330,7 @@ final class ClassicCoordinator {
 
     private List<String> due(GroupsState state) {
         groups.belongTo(leadership.get());
+        state.countUnstored(groups.bytes());
         groups.load(() -> state.groups().stream()
                 .filter(g -> g.classic().filter(c -> !c.members().isEmpty()).isPresent())
                 .map(Group::name));

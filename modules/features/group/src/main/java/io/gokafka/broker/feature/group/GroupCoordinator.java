@@ -115,7 +115,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         HeartbeatTimes heartbeats = new HeartbeatTimes(overrides, settings);
         this.classic = new ClassicCoordinator(operations, settings, clock, timeouts);
         this.writer = new GroupWriter(
-                new Decider<>(operations), classic, settings.bounds().groups());
+                new Decider<>(operations), classic, settings.bounds().groups(), Optional.empty());
         this.membership = new MembershipDecisions(topics, heartbeats);
         this.migration = new Migration(topics, settings, classic);
         CommitChecks checks = new CommitChecks(classic);
@@ -165,12 +165,13 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             sessions.heard(group, member);
             Function<Group, Outcome<GroupHeartbeat.Result>> decision = state ->
                     membership.heartbeat(state, request, caller, sessions.lastOwned(group, member), clock.millis());
-            CompletableFuture<GroupHeartbeat.Result> answer = writer.decide(
-                    group,
-                    state -> request.memberEpoch() == GroupHeartbeat.JOIN
-                            ? migration.upgrading(state, decision)
-                            : migration.downgrading(state, decision.apply(state)),
-                    result -> tellsNothingNew(request, result));
+            CompletableFuture<GroupHeartbeat.Result> answer = writer.askedBy(caller)
+                    .decide(
+                            group,
+                            state -> request.memberEpoch() == GroupHeartbeat.JOIN
+                                    ? migration.upgrading(state, decision)
+                                    : migration.downgrading(state, decision.apply(state)),
+                            result -> tellsNothingNew(request, result));
             return answer.whenComplete((result, failure) -> {
                 if (failure == null && request.memberEpoch() >= GroupHeartbeat.JOIN) {
                     sessions.confirmed(group, member, request.owned().map(PartitionSets::copyOf));
@@ -186,9 +187,18 @@ public final class GroupCoordinator implements Coordinator.Transactional {
                 && result.assignment().isEmpty();
     }
 
-    /** Joins a share group, stays in it, or leaves it. {@link ShareGroupHeartbeat} lists the errors. */
-    public CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(ShareGroupHeartbeat request, RequestContext caller) {
-        return ERRORS.translate(() -> shares.heartbeat(request, caller));
+    /**
+     * Joins a share group, stays in it, or leaves it. {@link ShareGroupHeartbeat} lists the errors.
+     *
+     * @param beforeCreation runs when the group does not exist yet, and refuses by throwing
+     */
+    public CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(
+            ShareGroupHeartbeat request, RequestContext caller, Runnable beforeCreation) {
+        return ERRORS.translate(() -> shares.heartbeat(request, caller, beforeCreation));
+    }
+
+    CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(ShareGroupHeartbeat request, RequestContext caller) {
+        return heartbeat(request, caller, () -> {});
     }
 
     CompletableFuture<Void> requireShareGroup(String group) {
@@ -252,14 +262,19 @@ public final class GroupCoordinator implements Coordinator.Transactional {
      * <p>Those of a {@linkplain CommitOffsets#transaction transaction} wait for its end. It may fail as {@link TransactionCheck} says, but not because the
      * group has members.
      */
-    public CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request) {
+    public CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, RequestContext caller) {
         return ERRORS.translate(() -> {
             Limits.check(request);
             return request.transaction()
-                    .map(transaction -> transactional.commit(request, transaction))
-                    .orElseGet(() ->
-                            writer.decide(request.group(), group -> offsets.commit(group, request, clock.millis())));
+                    .map(transaction -> transactional.commit(request, transaction, caller))
+                    .orElseGet(() -> writer.askedBy(caller)
+                            .decide(request.group(), group -> offsets.commit(group, request, clock.millis())));
         });
+    }
+
+    /** A commit of this process. */
+    CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request) {
+        return commit(request, RequestContext.LOCAL);
     }
 
     /**

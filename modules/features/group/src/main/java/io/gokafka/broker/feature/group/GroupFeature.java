@@ -1,7 +1,9 @@
 package io.gokafka.broker.feature.group;
 
+import io.gokafka.api.TopicNames;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.ConsumerTimes;
@@ -10,6 +12,7 @@ import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorInstallation;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.GroupConfigs;
@@ -21,6 +24,7 @@ import io.gokafka.broker.feature.contract.Shortlist;
 import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
+import io.gokafka.broker.limit.StateLimit;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.KernelServices;
@@ -42,6 +46,11 @@ import java.util.stream.Stream;
  */
 public record GroupFeature(Function<KernelServices, CoordinatorClock> clocks) implements BrokerFeature {
     private static final Duration HANGING_OFFSETS_INTERVAL = Duration.ofSeconds(5);
+    private static final StateLimit.Kind GROUPS = new StateLimit.Kind(
+            "groups",
+            "groups",
+            "Give each application a fixed group.id. Delete unused groups by 'gokafka groups delete --prefix TEXT',"
+                    + " or lower offsets-retention.");
 
     /** With a clock that does not depend on the broker. */
     public GroupFeature(CoordinatorClock clock) {
@@ -81,9 +90,11 @@ public record GroupFeature(Function<KernelServices, CoordinatorClock> clocks) im
                 () -> kernel.metadata().image().level(),
                 context.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
                 new MemberTimeouts());
+        StateBudget budget =
+                StateBudget.install(context, TopicNames.CONSUMER_OFFSETS, GROUPS, MemoryAccount.HEAP.partOfHeap(8));
         CoordinatorRuntime<GroupCoordinator> coordinators = CoordinatorInstallation.install(
                 context,
-                services.coordinatorType(),
+                services.coordinatorType(budget),
                 settings.get(TopicKeys.OFFSETS_TOPIC_PARTITIONS),
                 FeatureLevel.BASE);
         ShareGroupService shares = new ShareGroupService(coordinators);

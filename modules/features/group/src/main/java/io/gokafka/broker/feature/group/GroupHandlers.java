@@ -49,7 +49,7 @@ final class GroupHandlers {
                 (GroupHeartbeat r, RequestContext c) -> coordinator(r.group()).heartbeat(r, c));
         router.add(
                 CommitOffsets.class,
-                (CommitOffsets r, RequestContext c) -> coordinator(r.group()).commit(r));
+                (CommitOffsets r, RequestContext c) -> coordinator(r.group()).commit(r, c));
         router.add(
                 FetchOffsets.class,
                 (FetchOffsets r, RequestContext c) ->
@@ -58,10 +58,7 @@ final class GroupHandlers {
                 DescribeGroup.class,
                 (DescribeGroup r, RequestContext c) -> coordinator(r.group()).describe(r));
         router.add(DeleteGroup.class, (DeleteGroup r, RequestContext c) -> shares.delete(r));
-        router.add(
-                ShareGroupHeartbeat.class,
-                (ShareGroupHeartbeat r, RequestContext c) ->
-                        coordinator(r.group()).heartbeat(r, c));
+        router.add(ShareGroupHeartbeat.class, shares::heartbeat);
         router.add(
                 DeleteOffsets.class,
                 (DeleteOffsets r, RequestContext c) -> coordinator(r.group()).deleteOffsets(r));

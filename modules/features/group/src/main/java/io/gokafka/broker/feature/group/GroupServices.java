@@ -4,6 +4,7 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.CoordinatorType;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.feature.group.config.GroupOverrides;
 import io.gokafka.broker.feature.group.config.GroupSettings;
@@ -33,14 +34,14 @@ public record GroupServices(
         TransactionCheck transactions,
         MemberTimeouts timeouts) {
     /** The group coordinator, for a {@link CoordinatorRuntime}. */
-    public CoordinatorType<GroupsState, GroupCoordinator> coordinatorType() {
+    public CoordinatorType<GroupsState, GroupCoordinator> coordinatorType(StateBudget budget) {
         return new CoordinatorType<>(
                 "groups",
                 "group",
                 TopicNames.CONSUMER_OFFSETS,
                 GroupCoordinator.class,
                 clock.wall(),
-                () -> new GroupsState(level),
+                () -> new GroupsState(level, budget),
                 context -> new GroupCoordinator(
                         context.operations(),
                         topics,

@@ -1,9 +1,11 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorResult;
 import io.gokafka.broker.coordinator.Decider;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.group.state.ChangeSize;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
@@ -12,6 +14,7 @@ import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.StateOperations;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,10 +26,17 @@ import java.util.function.Predicate;
  * <p>Threading: safe for use by several threads.
  *
  * @param maxGroups the most groups of the partition
+ * @param client who asks for the decisions. Without a client, as for a link or a restore, a new group may use the reserve of the budget
  */
-record GroupWriter(Decider<GroupsState> decider, ClassicCoordinator classic, int maxGroups) {
+record GroupWriter(
+        Decider<GroupsState> decider, ClassicCoordinator classic, int maxGroups, Optional<RequestContext> client) {
     /** Names of any length are taken, but an image of the groups has to fit into memory. */
     private static final long MAX_EXCESS = 64 << 20;
+
+    /** The writer for a request that may create a group. */
+    GroupWriter askedBy(RequestContext caller) {
+        return new GroupWriter(decider, classic, maxGroups, Optional.of(caller));
+    }
 
     StateOperations<GroupsState> operations() {
         return decider.operations();
@@ -53,9 +63,16 @@ record GroupWriter(Decider<GroupsState> decider, ClassicCoordinator classic, int
     /** On the state's thread, in a decision about the group: checks the limits, and encodes the changes. */
     <T> CoordinatorResult<T> result(GroupsState state, String name, Outcome<T> outcome) {
         checkRoom(state, state.group(name), outcome.changes());
+        long growth = checkMemory(state, state.group(name), outcome.changes());
         Decision<T> encoded = outcome.toDecision();
         checkSize(encoded);
         CoordinatorResult<T> result = CoordinatorResult.of(encoded.records(), outcome.answer());
+        if (growth > 0) {
+            // Many groups may be decided before the first of them is replayed.
+            StateBudget budget = state.memory().budget();
+            budget.addProposed(growth);
+            result = result.whenSettled(_ -> budget.addProposed(-growth));
+        }
         if (!followClassic(name, outcome.changes())) {
             return result;
         }
@@ -100,6 +117,17 @@ record GroupWriter(Decider<GroupsState> decider, ClassicCoordinator classic, int
                     "there is no room for more members and offsets of group " + group.name()
                             + ": its name is very long, and each record has it");
         }
+    }
+
+    /** Returns the bytes that the changes add. The removal of a member is never refused, although the others' assignments grow. */
+    private long checkMemory(GroupsState state, Group group, List<GroupRecord> changes) {
+        if (changes.isEmpty() || (!group.isVoid() && changes.stream().noneMatch(GroupWriter::adds))) {
+            return 0;
+        }
+        client.ifPresent(caller -> state.admit(group.name(), caller));
+        long growth = changes.stream().mapToLong(group::growthBy).sum() + (group.isVoid() ? group.bytesWhenEmpty() : 0);
+        state.checkGrowth(group.name(), growth);
+        return growth;
     }
 
     private static boolean adds(GroupRecord change) {

@@ -139,6 +139,9 @@ final class Maintenance {
 
     /** Of all members, for it also starts the clocks of those that a new leader does not know. */
     private List<String> overdue(Group group) {
+        if (group.members().isEmpty()) {
+            return List.of(); // most groups may be abandoned
+        }
         return group.members().entrySet().stream()
                 .filter(e -> sessions.isOverdue(group.name(), e.getKey(), e.getValue()))
                 .map(e -> e.getKey())

@@ -2,21 +2,26 @@ package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DeleteGroup;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Finds the coordinator of a group for {@link ShareGroups}, and for deletions, which need the share feature. Safe for use by several threads. */
+/** Finds the coordinator of a group for {@link ShareGroups}, and for joins and deletions, which need the share feature. Safe for use by several threads. */
 final class ShareGroupService implements ShareGroups {
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private volatile Function<String, CompletableFuture<Void>> deleteState =
             _ -> CompletableFuture.completedFuture(null);
+
+    private volatile BiConsumer<String, RequestContext> admit = (_, _) -> {};
 
     ShareGroupService(CoordinatorRuntime<GroupCoordinator> coordinators) {
         this.coordinators = coordinators;
@@ -49,6 +54,17 @@ final class ShareGroupService implements ShareGroups {
     @Override
     public void beforeDeletion(Function<String, CompletableFuture<Void>> deleteState) {
         this.deleteState = deleteState;
+    }
+
+    @Override
+    public void beforeCreation(BiConsumer<String, RequestContext> admit) {
+        this.admit = admit;
+    }
+
+    CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(ShareGroupHeartbeat request, RequestContext caller) {
+        return coordinators
+                .require(request.group())
+                .heartbeat(request, caller, () -> admit.accept(request.group(), caller));
     }
 
     /** Deletes a group of any type. */

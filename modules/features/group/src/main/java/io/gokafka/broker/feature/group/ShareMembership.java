@@ -76,7 +76,8 @@ final class ShareMembership {
         this.expiryDue = clock.deadline(Duration.ZERO);
     }
 
-    CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(ShareGroupHeartbeat request, RequestContext caller) {
+    CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(
+            ShareGroupHeartbeat request, RequestContext caller, Runnable beforeCreation) {
         level.get().require(FeatureLevel.QUEUES, "share groups");
         Limits.check(request);
         ShareGroupConfig config = configs.apply(request.group());
@@ -87,25 +88,26 @@ final class ShareMembership {
         if (earlier != null && earlier.request.equals(request) && !earlier.answer.isDone()) {
             return earlier.answer.copy();
         }
-        Pending next = new Pending(request, decide(request, caller, config));
+        Pending next = new Pending(request, decide(request, caller, config, beforeCreation));
         pending.put(key, next);
         var _ = next.answer.whenComplete((_, _) -> pending.remove(key, next));
         return next.answer.copy();
     }
 
     private CompletableFuture<ShareGroupHeartbeat.Result> decide(
-            ShareGroupHeartbeat request, RequestContext caller, ShareGroupConfig config) {
-        return writer.decide(
-                request.group(),
-                group -> {
-                    refuseConsumerGroup(group);
-                    if (request.memberEpoch() == ShareGroupHeartbeat.JOIN) {
-                        admit(group, request.memberId());
-                    }
-                    return decisions.heartbeat(group, request, caller, config.heartbeatInterval());
-                },
-                result -> request.memberEpoch() > ShareGroupHeartbeat.JOIN
-                        && result.memberEpoch() == request.memberEpoch());
+            ShareGroupHeartbeat request, RequestContext caller, ShareGroupConfig config, Runnable beforeCreation) {
+        return writer.askedBy(caller)
+                .decide(
+                        request.group(),
+                        group -> {
+                            refuseConsumerGroup(group);
+                            if (request.memberEpoch() == ShareGroupHeartbeat.JOIN) {
+                                admit(group, request.memberId(), beforeCreation);
+                            }
+                            return decisions.heartbeat(group, request, caller, config.heartbeatInterval());
+                        },
+                        result -> request.memberEpoch() > ShareGroupHeartbeat.JOIN
+                                && result.memberEpoch() == request.memberEpoch());
     }
 
     /** Fails with {@code UNKNOWN_GROUP} unless the share group exists. */
@@ -183,13 +185,14 @@ final class ShareMembership {
         decisions.retain(_ -> false);
     }
 
-    private void admit(Group group, String member) {
+    private void admit(Group group, String member, Runnable beforeCreation) {
         if (closed.containsKey(group.name()) && !group.shareMembers().containsKey(member)) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
                     "the offsets of share group " + group.name() + " are being reset or deleted: try again");
         }
         if (!group.isShare()) {
+            beforeCreation.run();
             writer.classic().release(group.name()); // ids that were offered to classic members
         }
     }

@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.group;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
@@ -49,13 +50,14 @@ final class TransactionalCommits {
      * Stores offsets that wait for the transaction's end. Fails as {@link GroupCoordinator#commit} and as the coordinator of the transaction does, and
      * throws {@code UNSUPPORTED} when a broker of the cluster knows no transactions.
      */
-    CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, CommitOffsets.InTransaction in) {
+    CompletableFuture<CommitOffsets.Result> commit(
+            CommitOffsets request, CommitOffsets.InTransaction in, RequestContext caller) {
         transactions.level().get().require(FeatureLevel.TRANSACTIONS, "offsets that are committed in transactions");
-        return commit(request, in, QUESTIONS);
+        return commit(request, in, caller, QUESTIONS);
     }
 
     private CompletableFuture<CommitOffsets.Result> commit(
-            CommitOffsets request, CommitOffsets.InTransaction in, int questions) {
+            CommitOffsets request, CommitOffsets.InTransaction in, RequestContext caller, int questions) {
         if (!operations.isLeaderReady()) {
             return CompletableFuture.failedFuture(notLeader());
         }
@@ -65,14 +67,15 @@ final class TransactionalCommits {
                     "transactions of " + in.transaction().transactionalId() + " are being ended: try again"));
         }
         Commit commit = inFlight.begin(in.producer().id(), request.group());
-        return ask(in).thenCompose(transaction -> writer.decide(
-                        request.group(),
-                        group -> commit.isVoid(transaction)
-                                ? Outcome.unchanged(Optional.<CommitOffsets.Result>empty())
-                                : offsets.commit(group, request, clock.millis(), in.producer(), transaction)))
+        return ask(in).thenCompose(transaction -> writer.askedBy(caller)
+                        .decide(
+                                request.group(),
+                                group -> commit.isVoid(transaction)
+                                        ? Outcome.unchanged(Optional.<CommitOffsets.Result>empty())
+                                        : offsets.commit(group, request, clock.millis(), in.producer(), transaction)))
                 .whenComplete((_, _) -> inFlight.close(commit))
                 .thenCompose(result -> result.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> commit(request, in, questions - 1)));
+                        .orElseGet(() -> commit(request, in, caller, questions - 1)));
     }
 
     /** The client must not take a change of the transaction's coordinator for one of the group's. */

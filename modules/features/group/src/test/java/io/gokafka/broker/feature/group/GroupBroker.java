@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.group;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
@@ -36,6 +37,10 @@ public final class GroupBroker {
                 world.features.find(TransactionCheck.class).orElseThrow(),
                 new MemberTimeouts());
         return new CoordinatorRuntime<>(
-                services.coordinatorType(), world.metadata, world.hosted, world.kernel.directory(), isServing);
+                services.coordinatorType(StateBudget.unbounded()),
+                world.metadata,
+                world.hosted,
+                world.kernel.directory(),
+                isServing);
     }
 }

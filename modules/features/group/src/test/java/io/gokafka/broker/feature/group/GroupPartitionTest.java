@@ -21,6 +21,7 @@ import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorPartition;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.fake.FakeConsensus;
@@ -65,7 +66,7 @@ final class GroupPartitionTest {
                 (transaction, producer, asking) -> CompletableFuture.completedFuture(1L),
                 new MemberTimeouts());
         return CoordinatorPartition.open(
-                services.coordinatorType(),
+                services.coordinatorType(StateBudget.unbounded()),
                 new TopicPartition(TopicNames.CONSUMER_OFFSETS, 0),
                 LOG,
                 disk.open(),

@@ -3,8 +3,10 @@ package io.gokafka.broker.feature.group;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateOperations;
 import io.gokafka.broker.state.StateRecord;
 import java.util.ArrayList;
@@ -73,6 +75,12 @@ final class InMemoryOperations implements StateOperations<GroupsState> {
     /** Another replica takes over, which has replayed the same log. */
     void failOver() {
         state = replica();
+    }
+
+    /** Another replica takes over, whose broker has this budget. */
+    void failOver(StateBudget budget) {
+        state = new GroupsState(() -> FeatureLevel.BASE, budget);
+        log.forEach(state::replay);
     }
 
     /** What a replica makes of the log. */

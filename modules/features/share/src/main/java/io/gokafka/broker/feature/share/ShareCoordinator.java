@@ -114,6 +114,7 @@ final class ShareCoordinator implements Coordinator {
     }
 
     private static void checkRoom(ShareStates states, long added) {
+        states.checkGrowth(added);
         if (added > 0 && states.weight() + added > MOST_WEIGHT) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.ReportStalledPartitions;
@@ -10,6 +11,7 @@ import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.CoordinatorType;
 import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
@@ -18,6 +20,7 @@ import io.gokafka.broker.feature.contract.QueueUsage;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.limit.StateLimit;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.SchemaCheck;
 import io.gokafka.broker.request.KernelServices;
@@ -48,6 +51,11 @@ public record ShareFeature(Function<KernelServices, CoordinatorClock> clocks) im
     public static final List<ConfigKey<?>> KEYS = List.of(TOPIC_PARTITIONS);
 
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+    private static final StateLimit.Kind QUEUES = new StateLimit.Kind(
+            "queues",
+            "share groups",
+            "Give each application a fixed group.id. Delete unused share groups by"
+                    + " 'gokafka groups delete --prefix TEXT'.");
 
     /** With a clock that does not depend on the broker. */
     public ShareFeature(CoordinatorClock clock) {
@@ -79,11 +87,13 @@ public record ShareFeature(Function<KernelServices, CoordinatorClock> clocks) im
     private void install(FeatureContext context, ShareGroups groups, ShareSettings settings, int partitions) {
         KernelServices kernel = context.kernel();
         CoordinatorClock clock = clocks.apply(kernel);
-        CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel, clock);
+        StateBudget budget =
+                StateBudget.install(context, ShareCoordinator.TOPIC, QUEUES, MemoryAccount.HEAP.partOfHeap(16));
+        CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel, clock, budget);
         context.addInternalTopic(new InternalTopic(
                 ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.QUEUES, coordinators::open));
         ShareServices services =
-                new ShareServices(kernel, settings, clock, new ShareCoordinators(kernel, coordinators));
+                new ShareServices(kernel, settings, clock, new ShareCoordinators(kernel, coordinators), budget);
         ShareSessions sessions = new ShareSessions(settings.maxSessions(), services::configOf);
         ShareQueues queues = new ShareQueues(services);
         QueueMeter meter = new QueueMeter(services, queues);
@@ -102,6 +112,7 @@ public record ShareFeature(Function<KernelServices, CoordinatorClock> clocks) im
                 ReportStalledPartitions.class,
                 (request, _) -> groups.reportStalled(request.group(), request.partitions())
                         .thenApply(_ -> new ReportStalledPartitions.Result()));
+        groups.beforeCreation((group, client) -> budget.admit("share group '" + group + "'", client));
         groups.beforeDeletion(offsets::deleteAll);
 
         context.addJob(Worker.of("share-locks", TICK_INTERVAL, () -> {
@@ -127,7 +138,8 @@ public record ShareFeature(Function<KernelServices, CoordinatorClock> clocks) im
     }
 
     /** These coordinators need no ticks. */
-    private CoordinatorRuntime<ShareCoordinator> coordinators(KernelServices kernel, CoordinatorClock clock) {
+    private CoordinatorRuntime<ShareCoordinator> coordinators(
+            KernelServices kernel, CoordinatorClock clock, StateBudget budget) {
         ClusterMetadata metadata = kernel.metadata();
         TopicView topics = new ImageTopics(metadata::latest);
         CoordinatorType<ShareStates, ShareCoordinator> type = new CoordinatorType<>(
@@ -136,7 +148,7 @@ public record ShareFeature(Function<KernelServices, CoordinatorClock> clocks) im
                 ShareCoordinator.TOPIC,
                 ShareCoordinator.class,
                 clock.wall(),
-                () -> new ShareStates(() -> metadata.image().level()),
+                () -> new ShareStates(() -> metadata.image().level(), budget),
                 partition -> new ShareCoordinator(partition.operations(), topics, metadata::image));
         return new CoordinatorRuntime<>(type, metadata, kernel.hosted(), kernel.directory(), kernel.router()::isOpen);
     }

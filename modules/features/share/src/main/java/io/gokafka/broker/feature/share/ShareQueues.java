@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Role;
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.ListOffsets;
@@ -32,7 +33,7 @@ import java.util.function.Function;
  * <p>Threading: safe for use by several threads; does not block. Each load has a virtual thread.
  */
 final class ShareQueues {
-    static final int MOST_QUEUES = 20_000;
+    static final long MOST_QUEUES = Math.min(20_000, MemoryAccount.HEAP.partOfHeap(24 << 10));
 
     /** After a failover many queues are loaded at once. */
     private static final int MOST_LOADS = 64;

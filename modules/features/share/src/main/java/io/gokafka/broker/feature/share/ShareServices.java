@@ -9,6 +9,7 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -30,18 +31,28 @@ final class ShareServices {
     static final int MOST_RANGES = 10_000;
 
     /** While the broker's queues have more ranges together, {@link #FEW_RANGES} is the limit of each. */
-    private static final long MOST_RANGES_OF_BROKER = 500_000;
+    private static final long MOST_RANGES_OF_BROKER = Math.min(500_000, MemoryAccount.HEAP.partOfHeap(1024));
 
     private static final int FEW_RANGES = 50;
+
+    /** A coordinator cannot refuse an acknowledgement. So {@link #FEW_RANGES} also holds while the stored states take this multiple of their limit. */
+    private static final double MAX_STORED_RATIO = 2;
 
     private final KernelServices kernel;
     private final ShareSettings settings;
     private final CoordinatorClock clock;
     private final ShareCoordinators calls;
+    private final StateBudget stored;
     private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
     private volatile int maxRanges = MOST_RANGES;
 
-    ShareServices(KernelServices kernel, ShareSettings settings, CoordinatorClock clock, ShareCoordinators calls) {
+    ShareServices(
+            KernelServices kernel,
+            ShareSettings settings,
+            CoordinatorClock clock,
+            ShareCoordinators calls,
+            StateBudget stored) {
+        this.stored = stored;
         this.kernel = kernel;
         this.settings = settings;
         this.clock = clock;
@@ -109,7 +120,7 @@ final class ShareServices {
 
     /** Notes how many ranges all queues have. */
     void countRanges(long ranges) {
-        maxRanges = ranges > MOST_RANGES_OF_BROKER ? FEW_RANGES : MOST_RANGES;
+        maxRanges = ranges > MOST_RANGES_OF_BROKER || stored.usedRatio() > MAX_STORED_RATIO ? FEW_RANGES : MOST_RANGES;
     }
 
     /** The present settings of a group. They are parsed again only when they have changed. */

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class ShareSessions {
     /** Of all sessions together. */
-    static final int MOST_PARTITIONS = 200_000;
+    static final int MOST_PARTITIONS = (int) Math.min(200_000, MemoryAccount.HEAP.partOfHeap(2 << 10));
 
     /** Longer than a fetch can wait. A transport without connections never says that a member is gone. */
     static final Duration IDLE = Duration.ofMinutes(2);

@@ -6,9 +6,10 @@ import io.gokafka.api.request.WriteShareStates.Outcome;
 import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.coordinator.BudgetedState;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.share.StoredShare.Origin;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.state.ReplicatedState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,11 +25,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The stored states of the share groups in one partition of {@code __share_group_state}. Owned by the thread of its state machine. */
-final class ShareStates implements ReplicatedState {
+final class ShareStates implements BudgetedState {
     private static final int IMAGE_FORMAT = 1;
 
     /** Also has the numbers of dropped and expired records. No state has such records before feature level 12. */
     private static final int IMAGE_WITH_LOSSES = 2;
+
+    /** The bytes of heap for one unit of {@link #weight}. */
+    private static final int BYTES_PER_WEIGHT = 110;
 
     private static final class Group {
         private final Map<ShareState.Key, StoredShare> shares = new LinkedHashMap<>();
@@ -36,6 +40,7 @@ final class ShareStates implements ReplicatedState {
     }
 
     private final Supplier<FeatureLevel> level;
+    private final StateBudget.Share memory;
     private final Map<String, Group> groups = new LinkedHashMap<>();
 
     /** The source of epochs and versions. It outlives deleted groups, so no epoch comes twice. */
@@ -44,7 +49,26 @@ final class ShareStates implements ReplicatedState {
     private long weight;
 
     ShareStates(Supplier<FeatureLevel> level) {
+        this(level, StateBudget.unbounded());
+    }
+
+    ShareStates(Supplier<FeatureLevel> level, StateBudget budget) {
         this.level = level;
+        this.memory = budget.share();
+    }
+
+    @Override
+    public StateBudget.Share memory() {
+        return memory;
+    }
+
+    /** Lets the {@link #weight} grow; see {@link StateBudget.Share#checkGrowth}. */
+    void checkGrowth(long addedWeight) {
+        memory.checkGrowth(addedWeight * BYTES_PER_WEIGHT, () -> "a share group");
+    }
+
+    private void countMemory() {
+        memory.add(weight * BYTES_PER_WEIGHT - memory.bytes());
     }
 
     @Override
@@ -87,6 +111,7 @@ final class ShareStates implements ReplicatedState {
     @Override
     public void replay(Record record) {
         apply(ShareCodec.decode(record.key(), record.value()));
+        countMemory();
     }
 
     void apply(ShareRecord record) {
@@ -197,6 +222,7 @@ final class ShareStates implements ReplicatedState {
         groups.clear();
         counter = 0;
         weight = 0;
+        countMemory();
         if (image.length == 0) {
             return;
         }
@@ -215,5 +241,6 @@ final class ShareStates implements ReplicatedState {
             }
         }
         in.end();
+        countMemory();
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.transaction;
 
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorResult;
 import io.gokafka.broker.coordinator.Decider;
@@ -19,8 +20,14 @@ import java.util.function.Supplier;
  *
  * @param ends what is known of transactions beyond what is stored
  * @param maxIds the most producers of the partition
+ * @param client who asks for the decisions
  */
-record ProducerWriter(Decider<TransactionsState> decider, Ends ends, int maxIds) {
+record ProducerWriter(Decider<TransactionsState> decider, Ends ends, int maxIds, RequestContext client) {
+    /** The writer for a request that may add a transactional id. */
+    ProducerWriter askedBy(RequestContext caller) {
+        return new ProducerWriter(decider, ends, maxIds, caller);
+    }
+
     /** A decision about one producer, without side effects: it may be made more than once. */
     interface Rule<T> {
         /** Decides; refuses by a {@link RequestException}. */
@@ -60,9 +67,19 @@ record ProducerWriter(Decider<TransactionsState> decider, Ends ends, int maxIds)
                     "there is no room for one more transactional id yet: its coordinator has " + maxIds
                             + " (transaction-max-ids); unused ones are forgotten in time (transactional-id-expiration)");
         }
+        checkMemory(state, changed);
         return CoordinatorResult.deferred(List.of(ProducerCodec.encode(changed)), () -> {
             var _ = ends.tell(changed); // the outcome is committed by now
             return CompletableFuture.completedFuture(answer);
         });
+    }
+
+    /** The end of a transaction adds no memory, so an open transaction can always end. */
+    private void checkMemory(TransactionsState state, TransactionalProducer changed) {
+        Supplier<String> key = () -> "transactional id '" + changed.transactionalId() + "'";
+        if (state.producer(changed.transactionalId()).isEmpty()) {
+            state.memory().budget().admit(key.get(), client);
+        }
+        state.memory().checkGrowth(state.growthBy(changed), key);
     }
 }

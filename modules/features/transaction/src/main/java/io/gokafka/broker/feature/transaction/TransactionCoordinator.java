@@ -7,6 +7,7 @@ import io.gokafka.api.request.HoldCommits;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListTransactions;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.broker.coordinator.Coordinator;
@@ -67,7 +68,7 @@ public final class TransactionCoordinator implements Coordinator {
         this.clock = services.clock();
         this.isFromBeforeRecovery = services.isFromBeforeRecovery();
         this.ends = new Ends(services.markers(), services.topics(), leading);
-        this.writer = new ProducerWriter(new Decider<>(operations), ends, settings.maxIds());
+        this.writer = new ProducerWriter(new Decider<>(operations), ends, settings.maxIds(), RequestContext.LOCAL);
         this.joining = new Joining(services.topics());
         this.upkeep = new Upkeep(operations, ends, settings, clock, leading);
     }
@@ -78,12 +79,13 @@ public final class TransactionCoordinator implements Coordinator {
      * @param newId gives a producer id that nobody has
      */
     public CompletableFuture<InitProducer.Result> init(
-            InitProducer.Transactional request, Supplier<CompletableFuture<Long>> newId) {
+            InitProducer.Transactional request, RequestContext caller, Supplier<CompletableFuture<Long>> newId) {
         return ERRORS.translate(() -> {
             RequestChecks.check(request, settings.maxTimeout());
             return patiently(
                             request.id(),
-                            () -> writer.decide(
+                            () -> writer.askedBy(caller)
+                                    .decide(
                                             request.id(),
                                             (producer, fresh) -> Initialization.decide(
                                                     producer, request, fresh, isFromBeforeRecovery, now()),

@@ -2,16 +2,19 @@ package io.gokafka.broker.feature.transaction;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorInstallation;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.ImageTopics;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.TransactionOutcomes;
+import io.gokafka.broker.limit.StateLimit;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.RecoveredMetadata;
 import io.gokafka.broker.partition.TransactionCheck;
@@ -33,6 +36,10 @@ import java.util.function.LongPredicate;
  */
 public record TransactionFeature(Function<KernelServices, CoordinatorClock> clocks) implements BrokerFeature {
     private static final Duration HANGING_INTERVAL = Duration.ofMinutes(1);
+    private static final StateLimit.Kind IDS = new StateLimit.Kind(
+            "transactional-ids",
+            "transactional ids",
+            "Let each application reuse its transactional.id, or lower transactional-id-expiration.");
 
     /** With a clock that does not depend on the broker. */
     public TransactionFeature(CoordinatorClock clock) {
@@ -76,8 +83,10 @@ public record TransactionFeature(Function<KernelServices, CoordinatorClock> cloc
                 () -> metadata.image().level(),
                 new MarkerSender(markers),
                 isFromBeforeRecovery);
+        StateBudget budget =
+                StateBudget.install(context, TransactionsState.TOPIC, IDS, MemoryAccount.HEAP.partOfHeap(8));
         CoordinatorRuntime<TransactionCoordinator> coordinators = CoordinatorInstallation.install(
-                context, services.coordinatorType(), partitions, FeatureLevel.TRANSACTIONS);
+                context, services.coordinatorType(budget), partitions, FeatureLevel.TRANSACTIONS);
         new TransactionHandlers(kernel, coordinators, markers).addTo(context.requests());
 
         KnownTransactions known = new KnownTransactions(metadata::image, kernel.peers());

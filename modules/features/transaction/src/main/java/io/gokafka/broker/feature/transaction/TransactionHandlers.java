@@ -90,7 +90,7 @@ final class TransactionHandlers {
 
     private CompletableFuture<InitProducer.Result> init(InitProducer request, RequestContext context) {
         InitProducer.Transactional producer = request.transactional().orElseThrow();
-        return coordinator(producer.id()).init(producer, this::newId);
+        return coordinator(producer.id()).init(producer, context, this::newId);
     }
 
     private CompletableFuture<Long> newId() {

@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.transaction;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.CoordinatorType;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.function.LongPredicate;
@@ -26,14 +27,14 @@ public record TransactionServices(
         MarkerSender markers,
         LongPredicate isFromBeforeRecovery) {
     /** The transaction coordinator, for a {@link CoordinatorRuntime}. */
-    public CoordinatorType<TransactionsState, TransactionCoordinator> coordinatorType() {
+    public CoordinatorType<TransactionsState, TransactionCoordinator> coordinatorType(StateBudget budget) {
         return new CoordinatorType<>(
                 "transactions",
                 "producer",
                 TransactionsState.TOPIC,
                 TransactionCoordinator.class,
                 clock.wall(),
-                () -> new TransactionsState(level),
+                () -> new TransactionsState(level, budget),
                 context -> new TransactionCoordinator(context.operations(), this, context.leaderTerm()));
     }
 }

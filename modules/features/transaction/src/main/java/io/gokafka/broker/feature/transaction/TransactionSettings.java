@@ -34,7 +34,7 @@ public record TransactionSettings(Duration maxTimeout, Duration expiration, int 
             1,
             10_000_000,
             "The most transactional ids per partition of __transaction_state. A producer with a further id"
-                    + " retries until others have expired. An id takes about 0.3 KB of memory.");
+                    + " retries until others have expired. The heap also limits the ids.");
 
     /** All keys, for the configuration reference. */
     public static final List<ConfigKey<?>> KEYS = List.of(MAX_TIMEOUT, EXPIRATION, MAX_IDS);

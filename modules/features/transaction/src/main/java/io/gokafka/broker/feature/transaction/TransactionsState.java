@@ -4,6 +4,8 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.coordinator.BudgetedState;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateRecord;
@@ -23,13 +25,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread, as {@link ReplicatedState} says; what its methods return are views, to be used by that thread.
  */
-public final class TransactionsState implements ReplicatedState {
+public final class TransactionsState implements BudgetedState {
     /** The internal topic of which each partition has such a state. */
     public static final String TOPIC = "__transaction_state";
 
     private static final int IMAGE_VERSION = 1;
 
+    /** The heap of a producer without its id and its partitions. */
+    private static final int PRODUCER_BYTES = 190;
+
+    /** The heap of one partition in a transaction. */
+    private static final int PARTITION_BYTES = 130;
+
     private final Supplier<FeatureLevel> level;
+    private final StateBudget.Share memory;
     private final Map<String, TransactionalProducer> producers = new HashMap<>();
 
     /** The producers that have a transaction which is open or being ended. */
@@ -43,7 +52,30 @@ public final class TransactionsState implements ReplicatedState {
      * @param level that of the cluster, as this broker knows it
      */
     public TransactionsState(Supplier<FeatureLevel> level) {
+        this(level, StateBudget.unbounded());
+    }
+
+    TransactionsState(Supplier<FeatureLevel> level, StateBudget budget) {
         this.level = level;
+        this.memory = budget.share();
+    }
+
+    @Override
+    public StateBudget.Share memory() {
+        return memory;
+    }
+
+    /** The bytes of heap that storing a producer would add. */
+    long growthBy(TransactionalProducer changed) {
+        return bytesOf(changed) - bytesOf(producers.get(changed.transactionalId()));
+    }
+
+    private static long bytesOf(@Nullable TransactionalProducer producer) {
+        return producer == null
+                ? 0
+                : PRODUCER_BYTES
+                        + 2L * producer.transactionalId().length()
+                        + (long) PARTITION_BYTES * producer.partitions().size();
     }
 
     @Override
@@ -81,6 +113,7 @@ public final class TransactionsState implements ReplicatedState {
     /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the image. */
     @Override
     public void restore(byte[] image) {
+        memory.add(-memory.bytes());
         producers.clear();
         open.clear();
         commits++;
@@ -125,11 +158,14 @@ public final class TransactionsState implements ReplicatedState {
     private void apply(byte[] key, byte @Nullable [] value) {
         String id = ProducerCodec.id(key);
         if (value == null) {
-            producers.remove(id);
+            memory.add(-bytesOf(producers.remove(id)));
             open.remove(id);
             return;
         }
-        TransactionalProducer producer = ProducerCodec.decode(id, value);
+        // The map keeps its first key, so the new value shares that text.
+        TransactionalProducer producer = ProducerCodec.decode(
+                producer(id).map(TransactionalProducer::transactionalId).orElse(id), value);
+        memory.add(growthBy(producer));
         producers.put(id, producer);
         if (producer.state() == TransactionState.COMMITTING) {
             commits++;

@@ -8,6 +8,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.coordinator.CoordinatorClock;
@@ -104,7 +105,7 @@ final class CoordinatorWorld implements AutoCloseable {
 
     CompletableFuture<ProducerIdentity> asksForIdentity(String id, Optional<ProducerIdentity> current) {
         return coordinator
-                .init(new InitProducer.Transactional(id, TIMEOUT, current), this::newId)
+                .init(new InitProducer.Transactional(id, TIMEOUT, current), RequestContext.LOCAL, this::newId)
                 .thenApply(r -> new ProducerIdentity(r.producerId(), r.producerEpoch()));
     }
 

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The classic groups that a coordinator knows more of than is stored. It is void with every change of leadership.
@@ -23,6 +24,7 @@ public final class LiveGroups {
 
     private int leadership = -1;
     private boolean isLoaded;
+    private long bytes;
 
     /** None are known at first. */
     public LiveGroups(ClassicRules rules) {
@@ -35,6 +37,7 @@ public final class LiveGroups {
             leadership = current;
             isLoaded = false;
             groups.clear();
+            bytes = 0;
             marked.clear();
         }
     }
@@ -66,18 +69,21 @@ public final class LiveGroups {
     /** Ends a decision on a group that may have changed it. */
     public void close(LiveGroup group) {
         if (group.isIdle()) {
-            groups.remove(group.name());
+            remove(group.name());
             return;
         }
         Entry entry = groups.get(group.name());
         if (entry != null && entry.group == group) {
             entry.wakeAt = new Overdue(group).next();
+            bytes -= entry.bytes;
+            entry.bytes = ClassicHeapSize.of(group);
+            bytes += entry.bytes;
         }
     }
 
     /** Forgets what is not stored of a group, and has it looked at again soon. Who waits joins again. */
     public void release(String name) {
-        Entry gone = groups.remove(name);
+        Entry gone = remove(name);
         if (gone != null) {
             gone.group.failAll(ClassicGroupErrors.rebalancing(name));
         }
@@ -109,6 +115,19 @@ public final class LiveGroups {
         return List.copyOf(groups.keySet());
     }
 
+    /** The estimated heap of the known groups. */
+    public long bytes() {
+        return bytes;
+    }
+
+    private @Nullable Entry remove(String name) {
+        Entry gone = groups.remove(name);
+        if (gone != null) {
+            bytes -= gone.bytes;
+        }
+        return gone;
+    }
+
     /** How many are known. */
     public int size() {
         return groups.size();
@@ -122,6 +141,7 @@ public final class LiveGroups {
     private static final class Entry {
         private final LiveGroup group;
         private OptionalLong wakeAt = OptionalLong.empty();
+        private long bytes;
 
         Entry(LiveGroup group) {
             this.group = group;

@@ -86,7 +86,7 @@ public record GroupSettings(
             1,
             10_000_000,
             "The most consumer groups per partition of __consumer_offsets. Clients of a further group retry"
-                    + " until there is room. A group with three offsets takes about 0.9 KB of memory.");
+                    + " until there is room. The heap also limits the groups.");
 
     private static final ConfigKey<MigrationPolicy> MIGRATION = ConfigKey.choice(
             "group-migration",

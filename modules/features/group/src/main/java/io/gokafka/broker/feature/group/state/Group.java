@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one group. It changes in {@link #apply} only; all else are views. Belongs to the thread of its {@link
@@ -28,7 +29,7 @@ public final class Group {
     private final SortedMap<TopicPartition, StoredOffset> offsets = new TreeMap<>();
 
     /** Who has a partition, or has not yet given it up: derived from the members. */
-    private final Map<TopicPartition, Holder> holders = new HashMap<>();
+    private Map<TopicPartition, Holder> holders = new HashMap<>();
 
     /** Ids of the static members by their names: derived from the members. */
     private final Map<String, String> instances = new HashMap<>();
@@ -45,6 +46,9 @@ public final class Group {
 
     /** An empty map is never changed: most groups are no share groups. */
     private SortedMap<String, ShareMember> shareMembers = Collections.emptySortedMap();
+
+    /** The estimated heap of all parts but the pending offsets. */
+    private long bytes;
 
     /** A member that holds a partition, and the member's epoch when it was assigned the partition. */
     private record Holder(String memberId, int since) {}
@@ -172,7 +176,43 @@ public final class Group {
         return stable ? GroupState.STABLE : GroupState.RECONCILING;
     }
 
+    /** The estimated heap of the group; 0 when there is no such group. */
+    public long bytes() {
+        return isVoid() ? 0 : bytesWhenEmpty() + bytes + pending.bytes();
+    }
+
+    /** The estimated heap of the group without members and offsets. */
+    public long bytesWhenEmpty() {
+        return HeapSize.ofEmptyGroup(name);
+    }
+
+    /** The bytes of heap that a change would add. The end of a transaction adds none. */
+    public long growthBy(GroupRecord change) {
+        return switch (change) {
+            case GroupRecord.Offset(var _, var partition, var offset) -> growthBy(partition, offset.orElse(null));
+            case GroupRecord.Pending(var _, var _, var offset) -> HeapSize.ofPending(offset);
+            case GroupRecord.Header(var _, var changed) ->
+                HeapSize.ofHeader(changed.orElse(GroupHeader.NONE)) - HeapSize.ofHeader(header);
+            case GroupRecord.Membership(var _, var id, var member) ->
+                HeapSize.ofMember(id, member.orElse(null)) - HeapSize.ofMember(id, members.get(id));
+            case GroupRecord.Target(var _, var id, var target) ->
+                HeapSize.ofTarget(id, target.orElse(null)) - HeapSize.ofTarget(id, targets.get(id));
+            case GroupRecord.Classic(var _, var generation) ->
+                HeapSize.ofGeneration(generation) - HeapSize.ofGeneration(classic);
+            case GroupRecord.ShareMembership(var _, var id, var member) ->
+                HeapSize.ofShareMember(id, member.orElse(null)) - HeapSize.ofShareMember(id, shareMembers.get(id));
+            case GroupRecord.End _, GroupRecord.ShareEpoch _ -> 0;
+        };
+    }
+
+    private long growthBy(TopicPartition partition, @Nullable StoredOffset offset) {
+        return HeapSize.ofOffset(name, partition, offset) - HeapSize.ofOffset(name, partition, offsets.get(partition));
+    }
+
     public void apply(GroupRecord change) {
+        if (!(change instanceof GroupRecord.Pending)) {
+            bytes += growthBy(change);
+        }
         switch (change) {
             case GroupRecord.Offset(var g, var partition, var offset) -> {
                 put(offsets, partition, offset);
@@ -182,7 +222,11 @@ public final class Group {
                 pending = pending.isEmpty() ? new PendingOffsets() : pending;
                 pending.put(partition, offset);
             }
-            case GroupRecord.End end -> pending.end(end, (partition, offset) -> offsets.put(partition, offset));
+            case GroupRecord.End end ->
+                pending.end(end, (partition, offset) -> {
+                    bytes += growthBy(partition, offset);
+                    offsets.put(partition, offset);
+                });
             case GroupRecord.Header(var g, var changed) -> header = changed.orElse(GroupHeader.NONE);
             case GroupRecord.Membership(var g, var id, var member) -> {
                 Map<TopicPartition, Holder> held =
@@ -190,6 +234,9 @@ public final class Group {
                 release(id);
                 put(members, id, member);
                 holders.putAll(held);
+                if (members.isEmpty()) {
+                    holders = new HashMap<>(); // an emptied map would keep its table
+                }
                 member.flatMap(m -> m.who().instanceId()).ifPresent(instance -> instances.put(instance, id));
             }
             case GroupRecord.Target(var g, var id, var partitions) -> put(targets, id, partitions);

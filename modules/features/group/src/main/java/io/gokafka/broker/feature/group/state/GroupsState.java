@@ -2,12 +2,16 @@ package io.gokafka.broker.feature.group.state;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Record;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.coordinator.BudgetedState;
+import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateRecord;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +38,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread, as {@link ReplicatedState} says; what its methods return are views, to be used by that
  * thread.
  */
-public final class GroupsState implements ReplicatedState {
+public final class GroupsState implements BudgetedState {
     private static final int IMAGE_VERSION = 1;
 
     private final Supplier<FeatureLevel> level;
+    private final StateBudget.Share memory;
     private final SortedMap<String, Group> groups = new TreeMap<>();
     private final Shared<TopicPartition> partitions = new Shared<>();
     private final Shared<Optional<TopicMark>> marks = new Shared<>();
@@ -46,6 +52,8 @@ public final class GroupsState implements ReplicatedState {
 
     /** See {@link Group#excess}; of all groups. */
     private long excess;
+
+    private long unstoredBytes;
 
     /** Without groups, in a cluster whose brokers know nothing of levels. */
     public GroupsState() {
@@ -58,7 +66,36 @@ public final class GroupsState implements ReplicatedState {
      * @param level that of the cluster, as this broker knows it
      */
     public GroupsState(Supplier<FeatureLevel> level) {
+        this(level, StateBudget.unbounded());
+    }
+
+    /** The same, with a share of a broker's budget. */
+    public GroupsState(Supplier<FeatureLevel> level, StateBudget budget) {
         this.level = level;
+        this.memory = budget.share();
+    }
+
+    @Override
+    public StateBudget.Share memory() {
+        return memory;
+    }
+
+    /** Lets a client use a group. Throws as {@link StateBudget#admit} when the group is new. */
+    public void admit(String group, RequestContext client) {
+        if (!groups.containsKey(group)) {
+            memory.budget().admit("group '" + group + "'", client);
+        }
+    }
+
+    /** See {@link StateBudget.Share#checkGrowth}. */
+    public void checkGrowth(String group, long bytes) {
+        memory.checkGrowth(bytes, () -> "group '" + group + "'");
+    }
+
+    /** Notes how many bytes the leader holds for these groups beside this state. */
+    public void countUnstored(long bytes) {
+        memory.add(bytes - unstoredBytes);
+        unstoredBytes = bytes;
     }
 
     @Override
@@ -80,14 +117,23 @@ public final class GroupsState implements ReplicatedState {
 
     @Override
     public byte[] image() {
-        List<GroupRecord> records =
-                groups.values().stream().flatMap(g -> g.records().stream()).toList();
-        ByteWriter image = new ByteWriter().number(IMAGE_VERSION).number(records.size());
-        for (GroupRecord record : records) {
-            StateRecord bytes = GroupRecordCodec.encode(record);
-            image.bytes(bytes.key()).bytes(present(bytes.value()));
+        // Group by group, because one growing buffer would take up to three times the size of the image.
+        List<byte[]> parts = new ArrayList<>();
+        long count = 0;
+        for (Group group : groups.values()) {
+            ByteWriter part = new ByteWriter();
+            for (GroupRecord record : group.records()) {
+                StateRecord bytes = GroupRecordCodec.encode(record);
+                part.bytes(bytes.key()).bytes(present(bytes.value()));
+                count++;
+            }
+            parts.add(part.toBytes());
         }
-        return image.toBytes();
+        parts.addFirst(new ByteWriter().number(IMAGE_VERSION).number(count).toBytes());
+        ByteBuffer image =
+                ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        parts.forEach(image::put);
+        return image.array();
     }
 
     /**
@@ -96,16 +142,16 @@ public final class GroupsState implements ReplicatedState {
      */
     @Override
     public void restore(byte[] image) {
-        List<GroupRecord> records;
         try {
-            records = image.length == 0 ? List.of() : recordsOf(new ByteReader(image));
+            read(image, _ -> {}); // a list of all records would take several times the heap of the state
         } catch (RuntimeException e) {
             throw new IllegalStateException("cannot read the image of the groups", e);
         }
+        groups.values().forEach(group -> memory.add(-group.bytes()));
         groups.clear();
         waiting.clear();
         excess = 0;
-        records.forEach(this::apply);
+        read(image, this::apply);
     }
 
     /** The group, or an empty one that belongs to no state when there is no such group. */
@@ -137,7 +183,9 @@ public final class GroupsState implements ReplicatedState {
         Group group = groups.computeIfAbsent(change.group(), Group::new);
         excess -= group.excess();
         Set<Long> producers = group.pending().producersOf(change);
+        long bytesBefore = group.bytes();
         group.apply(compact(group, change));
+        memory.add(group.bytes() - bytesBefore);
         producers.forEach(producer -> noteWaiting(group, producer));
         excess += group.excess();
         if (group.isVoid()) {
@@ -174,17 +222,19 @@ public final class GroupsState implements ReplicatedState {
         return new StoredOffset(stored.offset(), marks.of(stored.topic()), stored.isCopied());
     }
 
-    private static List<GroupRecord> recordsOf(ByteReader image) {
+    private static void read(byte[] bytes, Consumer<GroupRecord> target) {
+        if (bytes.length == 0) {
+            return;
+        }
+        ByteReader image = new ByteReader(bytes);
         long version = image.number();
         if (version != IMAGE_VERSION) {
             throw new IllegalArgumentException("unknown version of an image: " + version);
         }
-        List<GroupRecord> records = new ArrayList<>();
         for (int left = image.length(); left > 0; left--) {
-            records.add(GroupRecordCodec.decode(image.bytes(), image.bytes()));
+            target.accept(GroupRecordCodec.decode(image.bytes(), image.bytes()));
         }
         image.end();
-        return records;
     }
 
     private static byte[] present(byte @Nullable [] bytes) {

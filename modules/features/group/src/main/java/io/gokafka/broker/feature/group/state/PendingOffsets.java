@@ -26,6 +26,7 @@ public final class PendingOffsets {
 
     private final Map<Long, Set<TopicPartition>> byProducer = new HashMap<>();
     private int size;
+    private long bytes;
 
     public boolean isEmpty() {
         return byPartition.isEmpty();
@@ -34,6 +35,11 @@ public final class PendingOffsets {
     /** How many there are. */
     public int size() {
         return size;
+    }
+
+    /** The estimated heap of these offsets. */
+    long bytes() {
+        return bytes;
     }
 
     /** The partitions that have any. */
@@ -100,9 +106,11 @@ public final class PendingOffsets {
     void put(TopicPartition partition, PendingOffset offset) {
         List<PendingOffset> all = byPartition.computeIfAbsent(partition, _ -> new ArrayList<>(1));
         size -= all.size();
+        bytes -= bytesOf(all);
         all.removeIf(earlier -> earlier.producerId() == offset.producerId());
         all.add(offset);
         size += all.size();
+        bytes += bytesOf(all);
         byProducer.computeIfAbsent(offset.producerId(), _ -> new HashSet<>()).add(partition);
     }
 
@@ -147,6 +155,7 @@ public final class PendingOffsets {
 
     private void remove(TopicPartition partition, int position) {
         List<PendingOffset> all = byPartition.getOrDefault(partition, List.of());
+        bytes -= HeapSize.ofPending(all.get(position));
         long producerId = all.remove(position).producerId();
         size--;
         if (all.isEmpty()) {
@@ -156,5 +165,9 @@ public final class PendingOffsets {
             partitions.remove(partition);
             return partitions.isEmpty() ? null : partitions;
         });
+    }
+
+    private static long bytesOf(List<PendingOffset> offsets) {
+        return offsets.stream().mapToLong(HeapSize::ofPending).sum();
     }
 }

@@ -1,0 +1,150 @@
+package io.gokafka.broker.coordinator;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.limit.StateLimit;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterMetadata;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Bounds the heap that the state of one internal topic takes.
+ *
+ * <p>Every replica holds its partition's whole state, a follower cannot refuse, and any broker may inherit all partitions. So the limit is for the
+ * state of the whole topic, which a broker estimates from the partitions that the broker hosts.
+ *
+ * <p>At the limit, leaders refuse new keys. The keys that exist may grow by half of the limit, counted from what their partition holds when its
+ * leader first finds the budget full. So established clients also go on with stored data that is far above the limit. A replay is never refused.
+ *
+ * <p>Threading: safe for use by several threads; nothing waits.
+ */
+public final class StateBudget {
+    private final long maxBytes;
+    private final IntSupplier partitionCount;
+    private final StateLimit limit;
+    private final AtomicLong hostedBytes = new AtomicLong();
+    private final AtomicLong proposedBytes = new AtomicLong();
+    private final AtomicInteger hostedPartitions = new AtomicInteger();
+
+    /** {@code partitionCount} gives the number of partitions of the internal topic, at least 1. */
+    public StateBudget(StateLimit.Kind kind, long maxBytes, IntSupplier partitionCount) {
+        this.maxBytes = maxBytes;
+        this.partitionCount = partitionCount;
+        this.limit = new StateLimit(kind, this::usedRatio);
+    }
+
+    /** Makes the budget of an internal topic, and shows the budget in the broker's status and metrics. */
+    public static StateBudget install(FeatureContext context, String topic, StateLimit.Kind kind, long maxBytes) {
+        ClusterMetadata metadata = context.kernel().metadata();
+        StateBudget budget = new StateBudget(
+                kind,
+                maxBytes,
+                () -> metadata.image()
+                        .topic(topic)
+                        .map(ClusterImage.Topic::partitionCount)
+                        .orElse(1));
+        context.addLimit(budget.limit);
+        return budget;
+    }
+
+    /** A budget that refuses nothing, for a state outside of a broker. */
+    public static StateBudget unbounded() {
+        return new StateBudget(new StateLimit.Kind("keys", "keys", ""), Long.MAX_VALUE, () -> 1);
+    }
+
+    /** The estimated bytes of the whole topic's state, divided by the limit. */
+    public double usedRatio() {
+        int hosted = Math.max(1, hostedPartitions.get());
+        return (double) hostedBytes.get() / maxBytes * Math.max(hosted, partitionCount.getAsInt()) / hosted;
+    }
+
+    /**
+     * Lets a client create a key.
+     *
+     * @param key the key in words, such as {@code group 'billing'}
+     * @throws RequestException {@code STATE_LIMIT_REACHED} when the budget is full; {@code OVERLOADED} while much growth waits for its commit
+     */
+    public void admit(String key, RequestContext client) {
+        limit.askedBy(client);
+        if (usedRatio() >= 1) {
+            throw limit.refusal(ErrorCode.STATE_LIMIT_REACHED, "the new " + key);
+        }
+        if (proposedBytes.get() > maxBytes / 8) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED, "many new " + limit.kind().entries() + " are being stored: try again");
+        }
+    }
+
+    /** Counts growth that is decided and not yet replayed. The caller takes the bytes back, by a negative change, when the decision has settled. */
+    public void addProposed(long change) {
+        proposedBytes.addAndGet(change);
+    }
+
+    /** Creates the empty share of one partition. The caller closes the share. */
+    public Share share() {
+        hostedPartitions.incrementAndGet();
+        return new Share();
+    }
+
+    /** One partition's use of the budget. */
+    public final class Share implements AutoCloseable {
+        private long bytes;
+        private long leastBytesWhileFull = Long.MAX_VALUE;
+        private boolean isClosed;
+
+        private Share() {}
+
+        /** The budget that this share belongs to. */
+        public StateBudget budget() {
+            return StateBudget.this;
+        }
+
+        /** The bytes that the partition holds. */
+        public synchronized long bytes() {
+            return bytes;
+        }
+
+        /** Counts more bytes, or fewer when {@code change} is negative. */
+        public synchronized void add(long change) {
+            if (!isClosed && change != 0) {
+                bytes += change;
+                hostedBytes.addAndGet(change);
+            }
+        }
+
+        /**
+         * Lets an existing key grow. For a leader that has replayed its log.
+         *
+         * @param growth bytes; a change that adds none is always allowed
+         * @param key the key in words
+         * @throws RequestException {@code OVERLOADED} when the budget is full, and the partition has used up its reserve
+         */
+        public synchronized void checkGrowth(long growth, Supplier<String> key) {
+            if (growth <= 0) {
+                return;
+            }
+            if (usedRatio() < 1) {
+                leastBytesWhileFull = Long.MAX_VALUE;
+                return;
+            }
+            leastBytesWhileFull = Math.min(leastBytesWhileFull, bytes);
+            if (bytes - leastBytesWhileFull >= maxBytes / 2 / partitionCount.getAsInt()) {
+                throw limit.refusal(ErrorCode.OVERLOADED, "more state of " + key.get());
+            }
+        }
+
+        @Override
+        public synchronized void close() {
+            if (!isClosed) {
+                add(-bytes);
+                isClosed = true;
+                hostedPartitions.decrementAndGet();
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.gokafka.broker.feature.group.state;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.broker.feature.group.classic.ClassicGeneration;
+import io.gokafka.broker.feature.group.classic.ClassicHeapSize;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Estimates the bytes of heap that the parts of a group take. A character counts as two bytes, and an absent part as none. */
+final class HeapSize {
+    private static final int GROUP = 450;
+    private static final int OFFSET = 104;
+    private static final int PENDING_OFFSET = 250;
+    private static final int HEADER = 200;
+    private static final int TOPIC = 120;
+
+    /** Includes the session that the leader keeps. */
+    private static final int MEMBER = 900;
+
+    /** One entry of a set of partitions. */
+    private static final int PARTITION = 50;
+
+    /** A snapshot repeats the names in each record. With names up to this length, the snapshot is no larger than the heap of the state. */
+    private static final int USUAL_NAMES = 64;
+
+    private HeapSize() {}
+
+    static long ofEmptyGroup(String name) {
+        return GROUP + text(name);
+    }
+
+    static long ofOffset(String group, TopicPartition partition, @Nullable StoredOffset stored) {
+        return stored == null
+                ? 0
+                : OFFSET
+                        + text(stored.offset().metadata())
+                        + Math.max(0, group.length() + partition.topic().length() - USUAL_NAMES);
+    }
+
+    static long ofPending(PendingOffset pending) {
+        return PENDING_OFFSET + text(pending.offset().offset().metadata());
+    }
+
+    static long ofHeader(GroupHeader header) {
+        return header.equals(GroupHeader.NONE)
+                ? 0
+                : HEADER
+                        + topics(header.partitionCounts().keySet())
+                        + topics(header.topics().keySet());
+    }
+
+    static long ofTarget(String memberId, @Nullable Set<TopicPartition> target) {
+        return target == null ? 0 : HEADER + text(memberId) + partitions(target);
+    }
+
+    /** A member's partitions also stand in the group's index of holders, and in the member's session. */
+    static long ofMember(String id, @Nullable Member member) {
+        if (member == null) {
+            return 0;
+        }
+        Identity who = member.who();
+        return MEMBER
+                + text(id)
+                + text(who.clientId())
+                + text(who.instanceId().orElse(""))
+                + text(who.rack().orElse(""))
+                + topics(member.wants().topics())
+                + text(member.wants().pattern().orElse(""))
+                + 3 * (partitions(member.assigned()) + partitions(member.revoking()))
+                + member.classic()
+                        .map(traits -> ClassicHeapSize.of(traits.protocols()))
+                        .orElse(0L);
+    }
+
+    static long ofShareMember(String id, @Nullable ShareMember member) {
+        return member == null
+                ? 0
+                : MEMBER
+                        + text(id)
+                        + text(member.clientId())
+                        + text(member.rack().orElse(""))
+                        + topics(member.topics())
+                        + 2 * partitions(member.assigned());
+    }
+
+    static long ofGeneration(Optional<ClassicGeneration> generation) {
+        return generation.map(ClassicHeapSize::of).orElse(0L);
+    }
+
+    private static long topics(Set<String> names) {
+        return names.stream().mapToLong(name -> TOPIC + name.length()).sum();
+    }
+
+    private static long partitions(Set<TopicPartition> partitions) {
+        return (long) PARTITION * partitions.size();
+    }
+
+    private static long text(String text) {
+        return 2L * text.length();
+    }
+}
