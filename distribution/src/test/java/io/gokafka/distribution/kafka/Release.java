@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Assumptions;
 enum Release {
     FORMAT_1("d6be0141", 0),
     FORMAT_2("183149f9", 6),
-    FORMAT_3("e7fc85e5", 11);
+    FORMAT_3("e7fc85e5", 11),
+    FORMAT_4("980629bd", 15);
 
     private final String commit;
 

@@ -12,6 +12,7 @@ import io.gokafka.distribution.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,17 +51,33 @@ class ReleasedDataIT {
         Image.built().secureInit(keys);
     }
 
+    /** The latest format with each plugin, the last format with a database of whole logs, and the first format. */
     @ParameterizedTest
     @CsvSource({
-        "FORMAT_1, file, jgroups",
+        "FORMAT_4, file, jgroups",
+        "FORMAT_4, rocksdb, jgroups",
+        "FORMAT_4, file, jgroups-raft",
+        "FORMAT_3, rocksdb, jgroups",
+        "FORMAT_1, file, jgroups"
+    })
+    void allStateIsThereAndWorkGoesOn(Release release, String storage, String consensus) throws Exception {
+        openAndResume(release, storage, consensus);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({
         "FORMAT_1, rocksdb, jgroups",
         "FORMAT_2, file, jgroups",
         "FORMAT_2, rocksdb, jgroups",
         "FORMAT_3, file, jgroups",
-        "FORMAT_3, rocksdb, jgroups",
         "FORMAT_3, file, jgroups-raft"
     })
-    void allStateIsThereAndWorkGoesOn(Release release, String storage, String consensus) throws Exception {
+    void theSameWithTheOtherDirectories(Release release, String storage, String consensus) throws Exception {
+        openAndResume(release, storage, consensus);
+    }
+
+    private void openAndResume(Release release, String storage, String consensus) throws Exception {
         Path archive = archive(release, storage, consensus);
         if (Boolean.getBoolean("gokafka.release") && !Files.exists(archive)) {
             try (Brokers brokers = new Brokers(folder.resolve("written"), release, storage, consensus)) {
@@ -158,8 +175,10 @@ class ReleasedDataIT {
         Brokers(Path root, Release release, String storage, String consensus) throws IOException {
             this.root = root;
             this.release = release;
+            List<String> settings = new ArrayList<>(List.of("storage=" + storage, "consensus=" + consensus));
+            settings.addAll(SampleBackup.settings(release.level, root));
             cluster = new TestCluster(
-                    Files.createDirectories(root.resolve("cluster")), "storage=" + storage, "consensus=" + consensus);
+                    Files.createDirectories(root.resolve("cluster")), settings.toArray(String[]::new));
             source = release.level >= SampleData.LINKS && consensus.equals("jgroups")
                     ? Optional.of(
                             new TestCluster(Files.createDirectories(root.resolve("source")), "storage=" + storage))

@@ -11,6 +11,7 @@ import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A cluster of a released version is upgraded with its feature level held, rolled back, and upgraded for good. Each change goes broker by broker,
  * while a producer writes. The cluster has both storages, so the rollback fails when any plugin has written what the released version cannot read.
- * At the end, the broker with RocksDB is converted to the shared log.
+ * At the end, the broker with RocksDB is converted to the shared log, if the release had none.
  */
 class RollingUpgradeIT {
     private static final String[] HOLD = {"--set", "hold-feature-level=true"};
@@ -34,19 +35,28 @@ class RollingUpgradeIT {
     @Test
     @Tag("ci")
     void theLatestReleaseIsUpgradedAndRolledBack() throws Exception {
-        upgradeAndRollBack(Release.FORMAT_3, "jgroups");
+        upgradeAndRollBack(Release.FORMAT_4, "jgroups");
     }
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"FORMAT_3, jgroups-raft", "FORMAT_2, jgroups", "FORMAT_1, jgroups"})
+    @CsvSource({
+        "FORMAT_4, jgroups-raft",
+        "FORMAT_3, jgroups",
+        "FORMAT_3, jgroups-raft",
+        "FORMAT_2, jgroups",
+        "FORMAT_1, jgroups"
+    })
     void otherClustersAreUpgradedAndRolledBack(Release release, String consensus) throws Exception {
         upgradeAndRollBack(release, consensus);
     }
 
     private void upgradeAndRollBack(Release release, String consensus) throws Exception {
         Image released = release.image();
-        try (TestCluster cluster = new TestCluster(folder, "consensus=" + consensus);
+        boolean hasSharedLog = release.level >= FeatureLevel.STANDBY.number();
+        List<String> settings = new ArrayList<>(SampleBackup.settings(release.level, folder));
+        settings.add("consensus=" + consensus);
+        try (TestCluster cluster = new TestCluster(folder, settings.toArray(String[]::new));
                 TestCluster other = new TestCluster(Files.createDirectory(folder.resolve("source")))) {
             for (String storage : List.of("file", "rocksdb", "file")) {
                 cluster.add("storage=" + storage).use(released);
@@ -68,7 +78,9 @@ class RollingUpgradeIT {
                 before.check();
                 held.write();
                 assertEquals(release.level, Release.levelOf(cluster));
-                assertTrue(convertRocksDb(cluster).contains("finish the upgrade"));
+                if (!hasSharedLog) {
+                    assertTrue(convertRocksDb(cluster).contains("finish the upgrade"));
+                }
 
                 roll(cluster, released);
                 before.check();
@@ -84,7 +96,9 @@ class RollingUpgradeIT {
                         "the level is raised",
                         Kafka.PATIENCE,
                         () -> Release.levelOf(cluster) == FeatureLevel.NEWEST.number());
-                assertTrue(convertRocksDb(cluster).contains("to the format of the feature level"));
+                if (!hasSharedLog) {
+                    assertTrue(convertRocksDb(cluster).contains("to the format of the feature level"));
+                }
                 before.resume();
                 assertEquals(producer.finish(), producer.stored(kafka));
             }

@@ -40,9 +40,9 @@ import org.apache.kafka.common.TopicPartition;
  * A little of each kind of state that a feature level has. One version writes the state, and another version checks the state. The stored data
  * directories were written by this class, so what the class writes for a released level must not change.
  *
- * @param cluster must allow logins from level {@link #USERS} on
+ * @param cluster must allow logins from level {@link #USERS} on, and have {@link SampleBackup#settings}
  * @param name begins the names of all topics, groups, users and subjects
- * @param source the cluster that a link copies from; empty for no link
+ * @param source the cluster that a link copies from; empty when the consensus cannot keep offsets, and so has no links and no restores
  */
 record SampleData(TestCluster cluster, String name, int level, Optional<TestCluster> source) {
     private static final String PASSWORD = "password of a sample";
@@ -56,38 +56,27 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
     private static final long TIMESTAMP = 1_700_000_000_000L;
     private static final Map<String, String> KEPT = Map.of("retention.ms", "-1");
 
-    /** One kind of state. */
-    private interface Part {
-        void write() throws Exception;
-
-        /** Changes nothing. */
-        void check() throws Exception;
-
-        /** Shows that work goes on from the state. */
-        void resume() throws Exception;
-    }
-
     void write() throws Exception {
-        for (Part part : parts()) {
+        for (SamplePart part : parts()) {
             part.write();
         }
     }
 
     void check() throws Exception {
-        for (Part part : parts()) {
+        for (SamplePart part : parts()) {
             part.check();
         }
     }
 
     /** Goes on with each kind of work. {@link #check} fails afterwards. */
     void resume() throws Exception {
-        for (Part part : parts()) {
+        for (SamplePart part : parts()) {
             part.resume();
         }
     }
 
-    private List<Part> parts() {
-        SortedMap<Integer, Part> byLevel = new TreeMap<>(Map.of(
+    private List<SamplePart> parts() {
+        SortedMap<Integer, SamplePart> byLevel = new TreeMap<>(Map.of(
                 0,
                 new Log(),
                 TRANSACTIONS,
@@ -98,6 +87,10 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
                 new Subject(),
                 QUEUES,
                 new Jobs()));
+        byLevel.put(SampleSettings.LEVEL, new SampleSettings(cluster, name + "-settings"));
+        byLevel.put(SampleSchemaMetadata.LEVEL, new SampleSchemaMetadata(cluster, name + "-owned"));
+        byLevel.put(SampleBackup.LEVEL, new SampleBackup(cluster, name + "-saved", source.isPresent()));
+        byLevel.put(SampleTiering.LEVEL, new SampleTiering(cluster, name + "-tiered"));
         source.ifPresent(from -> byLevel.put(LINKS, new Copy(from)));
         return List.copyOf(byLevel.headMap(level + 1).values());
     }
@@ -106,7 +99,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         return Kafka.of(cluster);
     }
 
-    private static void create(TestCluster where, String topic, Map<String, String> configs) {
+    static void create(TestCluster where, String topic, Map<String, String> configs) {
         try (Admin admin = Kafka.of(where).admin()) {
             NewTopic wanted = new NewTopic(topic, 1, (short) where.nodes().size()).configs(configs);
             Kafka.get(admin.createTopics(List.of(wanted)).all());
@@ -125,7 +118,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
     }
 
     /** A batch of each codec after a deleted record, a topic's setting, and a group's offset. */
-    private final class Log implements Part {
+    private final class Log implements SamplePart {
         private final String topic = name + "-log";
         private final TopicPartition partition = new TopicPartition(topic, 0);
         private final Map<TopicPartition, OffsetAndMetadata> offsets =
@@ -180,7 +173,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
     }
 
     /** A committed transaction with an offset, an aborted transaction, and an open transaction. */
-    private final class Ledger implements Part {
+    private final class Ledger implements SamplePart {
         private final String topic = name + "-ledger";
         private final Map<TopicPartition, OffsetAndMetadata> offsets =
                 Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(1));
@@ -225,7 +218,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
     }
 
     /** A user with an ACL and a quota. */
-    private final class Account implements Part {
+    private final class Account implements SamplePart {
         private final Acl acl = Acl.allow(name, Operation.READ, ResourceType.TOPIC, name + "-log");
         private final QuotaEntity user = new QuotaEntity(Optional.of(name), Optional.empty());
         private final Map<QuotaType, Double> quota = Map.of(QuotaType.PRODUCER_BYTE_RATE, 1e6);
@@ -266,7 +259,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
     }
 
     /** A paused link with a copy. */
-    private final class Copy implements Part {
+    private final class Copy implements SamplePart {
         private final String topic = name + "-copy";
         private final TestCluster from;
 
@@ -313,7 +306,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
     }
 
     /** A schema, and a record that carries the schema's id. */
-    private final class Subject implements Part {
+    private final class Subject implements SamplePart {
         private final String topic = name + "-typed";
 
         private SchemaVersion register(String type) {
@@ -346,7 +339,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
     }
 
     /** A share group with an accepted job, a dead letter and a waiting job. */
-    private final class Jobs implements Part {
+    private final class Jobs implements SamplePart {
         private final String topic = name + "-jobs";
         private final String deadLetters = "dlq." + topic;
 
