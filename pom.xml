@@ -119,11 +119,13 @@
     <excludedGroups>ci,long</excludedGroups>
     <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
     <image.complete>false</image.complete>
-    <!-- The quick tests end before the optimising compiler has paid for its CPU time. -->
+    <!-- The profile "long" makes all repetitions instead. -->
+    <test.repetitions>"@${maven.multiModuleProjectDirectory}/.mvn/short-run.args"</test.repetitions>
+    <!-- Only the long tests last until the optimising compiler has paid for its CPU time. -->
     <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
     <!-- Tests name files with letters beyond ASCII, and a machine may have no locale set. -->
     <test.locale>C.UTF-8</test.locale>
-    <test.jvm>-Xmx1g -XX:+UseSerialGC ${test.compilers} -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties"</test.jvm>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC ${test.compilers} ${test.repetitions} -Djava.net.preferIPv4Stack=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties"</test.jvm>
 
     <!--
       Left out of -Xlint:all:
@@ -670,18 +672,18 @@
       <id>ci</id>
       <properties>
         <groups>ci</groups>
-        <test.compilers/>
         <excludedGroups>long</excludedGroups>
         <image.complete>true</image.complete>
       </properties>
     </profile>
 
-    <!-- -Plong: the tests of all tiers. With -Dgroups=long, only the tests with the tag "long". -->
+    <!-- -Plong: the tests of all tiers, with all repetitions. With -Dgroups=long, only the tests with the tag "long". -->
     <profile>
       <id>long</id>
       <properties>
         <excludedGroups/>
         <test.compilers/>
+        <test.repetitions/>
         <image.complete>true</image.complete>
       </properties>
     </profile>

@@ -12,6 +12,11 @@
   <artifactId>gokafka-storage-rocksdb</artifactId>
   <name>gokafka: storage in RocksDB</name>
 
+  <properties>
+    <!-- These tests often wait for the disk, and CI runs one module at a time. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.gokafka</groupId>

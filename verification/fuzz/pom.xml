@@ -14,6 +14,8 @@
   <name>gokafka: fuzz tests of the parsers</name>
 
   <properties>
+    <!-- The bounds on a parser's CPU time are for a JVM with all compilers. -->
+    <test.compilers/>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>

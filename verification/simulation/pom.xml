@@ -14,6 +14,8 @@
   <name>gokafka: deterministic simulation</name>
 
   <properties>
+    <!-- A simulation uses one core, and CI runs one module at a time. -->
+    <forkCount>2</forkCount>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

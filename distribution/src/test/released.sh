@@ -1,6 +1,7 @@
 #!/bin/sh
 # Builds the images of released versions from the history, for the tests of upgrades: released.sh COMMIT...
 # Each image goes to distribution/target/released/COMMIT. An image that is there is not built again.
+# The images get no AOT caches: recording takes longer than the tests' few starts would gain.
 set -eu
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
 for commit in "$@"; do
@@ -12,7 +13,7 @@ for commit in "$@"; do
   rm -rf "$source"
   mkdir -p "$source"
   git -C "$root" archive "$commit" | tar -C "$source" -xf -
-  (cd "$source" && ./mvnw -B -T1C -Dimage.only -Dmaven.test.skip -pl distribution -am package) >"$image.log" 2>&1 ||
+  (cd "$source" && ./mvnw -B -T1C -Dimage.only -Dimage.complete=false -Dmaven.test.skip -pl distribution -am package) >"$image.log" 2>&1 ||
     { tail -n 40 "$image.log"; exit 1; }
   mv "$source/distribution/target/gokafka" "$image"
   rm -rf "$source" "$image.log"

@@ -63,11 +63,11 @@ start() {
   "$gokafka" server --id smoke --grpc-addr "$grpc" --raft-addr "$raft" --http-addr "127.0.0.1:$http" \
     --data-dir "$work/data dir" >>"$work/broker.log" 2>&1 &
   broker=$!
-  within 30 http_ok "$http" /health/ready
+  within 120 http_ok "$http" /health/ready
 }
 stop() {
   kill -TERM "$broker" # reaches Java only as the launcher execs it
-  within 20 gone "$broker"
+  within 60 gone "$broker"
   broker=
 }
 

@@ -129,7 +129,7 @@ with_patch() { # module, Class#method, changed files
         RunTest "${class#TEST-}" "${test#*#}" 2>>"$log") || echo "did not end"
 }
 
-jvm=$(sed -n 's:.*<test.jvm>\(.*\)</test.jvm>.*:\1:p' pom.xml | sed 's/${test.compilers}/-XX:TieredStopAtLevel=1/; s/"-D[^"]*"//')
+jvm=$(sed -n 's:.*<test.jvm>\(.*\)</test.jvm>.*:\1:p' pom.xml | sed 's/${test.compilers}/-XX:TieredStopAtLevel=1/; s/${test.repetitions}//; s/"-D[^"]*"//')
 status=0
 echo "| rule | patch | test | result |"
 echo "| --- | --- | --- | --- |"

@@ -15,8 +15,6 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster balances and repairs itself, with no command, while records flow. */
 @NullMarked
@@ -49,9 +47,18 @@ class BalanceIT {
     }
 
     /** In the end, every copy of the records is one that an empty disk has got from the other brokers. */
-    @ParameterizedTest
-    @ValueSource(strings = {"consensus=jgroups", "consensus=jgroups-raft"})
-    void emptyDisksAreFilledAgain(String consensus) throws Exception {
+    @Test
+    void emptyDisksAreFilledAgain() throws Exception {
+        replaceEachDisk("consensus=jgroups");
+    }
+
+    @Test
+    @Tag("long")
+    void emptyDisksAreFilledAgainWithTheOtherConsensus() throws Exception {
+        replaceEachDisk("consensus=jgroups-raft");
+    }
+
+    private void replaceEachDisk(String consensus) throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, consensus);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), PARTITIONS, 3, Map.of());

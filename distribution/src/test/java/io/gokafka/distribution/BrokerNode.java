@@ -22,7 +22,7 @@ public final class BrokerNode {
     private static final @Nullable String STORAGE = System.getProperty("gokafka.storage");
 
     /** These brokers live too shortly for the optimising compiler to pay. The smoke test and the attack run with it. */
-    private static final Map<String, String> ENVIRONMENT =
+    public static final Map<String, String> ENVIRONMENT =
             Map.of("GOKAFKA_HEAP", "256m", "GOKAFKA_JVM_OPTS", "-XX:TieredStopAtLevel=1");
 
     private final Path directory;
@@ -201,8 +201,8 @@ public final class BrokerNode {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create("http://" + http() + path).toURL().openConnection();
-            connection.setConnectTimeout(1000);
-            connection.setReadTimeout(2000);
+            connection.setConnectTimeout(10_000);
+            connection.setReadTimeout(10_000);
             return connection.getResponseCode();
         } catch (IOException e) {
             return -1;

@@ -24,8 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brokers on small disks of their own, which are filled up and emptied. */
 @Tag("ci")
@@ -64,9 +62,18 @@ class DiskFullIT {
     }
 
     /** The reserve is a twentieth of the disk: some 5 MiB. */
-    @ParameterizedTest
-    @ValueSource(strings = {"file", "rocksdb"})
-    void fullLeaderHandsOverAndAFullMajorityRefusesRecordsUntilThereIsSpace(String storage) throws Exception {
+    @Test
+    void fullLeaderHandsOverAndAFullMajorityRefusesRecordsUntilThereIsSpace() throws Exception {
+        fillTwoLeaders("file");
+    }
+
+    @Test
+    @Tag("long")
+    void fullLeaderHandsOverWithTheOtherStorage() throws Exception {
+        fillTwoLeaders("rocksdb");
+    }
+
+    private void fillTwoLeaders(String storage) throws Exception {
         try (TestCluster cluster = start("storage=" + storage, "segment-bytes=1MiB");
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
@@ -97,6 +104,7 @@ class DiskFullIT {
     }
 
     @Test
+    @Tag("long")
     void shorterRetentionFreesFullFollowers() throws Exception {
         try (TestCluster cluster = start("segment-bytes=1MiB", "retention-check-interval=1s");
                 GokafkaClient client = cluster.connect()) {

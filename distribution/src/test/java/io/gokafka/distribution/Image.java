@@ -16,7 +16,8 @@ public final class Image {
     /** What a command that has ended left behind. */
     public record Result(int exit, String out, String err) {}
 
-    private static final long PATIENCE_SECONDS = 60;
+    /** Only ends a command that hangs. On a busy machine, a command has taken over a minute. */
+    public static final long PATIENCE_SECONDS = 180;
 
     private final Path launcher;
 

@@ -10,7 +10,6 @@ import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.RecordMetadata;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leaders die by SIGKILL while records flow: nothing acknowledged is lost, nothing is there twice, the order is kept. */
 @Tag("ci")
+@Tag("repeated")
 class LeaderKillIT {
-    private static final int KILLS = 4;
+    private static final int KILLS = Integer.getInteger("leader.kills", 4);
     private static final long RECORDS_BETWEEN_KILLS = 5_000;
     private static final TopicPartition PARTITION = new TopicPartition("kills", 0);
 
@@ -65,7 +65,7 @@ class LeaderKillIT {
     }
 
     private static void awaitMore(AtomicLong acknowledged, long goal, CompletableFuture<Long> producing) {
-        Await.until("acknowledgements go on", Duration.ofSeconds(30), () -> {
+        Await.until("acknowledgements go on", TestCluster.PATIENCE, () -> {
             if (producing.isCompletedExceptionally()) {
                 producing.join();
             }

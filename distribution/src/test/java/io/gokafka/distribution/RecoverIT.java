@@ -84,6 +84,7 @@ class RecoverIT {
 
     /** The metadata keeps the last leader, so that one has to tell the others that it has stepped down. */
     @Test
+    @Tag("long")
     void aBrokerWithoutAReplicaSeesThatThereIsNoLeader() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory);
                 GokafkaClient client = cluster.connect()) {

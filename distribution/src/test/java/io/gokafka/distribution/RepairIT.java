@@ -21,10 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A replica whose log is damaged gets everything from the others, without an operator; meanwhile they go on. */
 @Tag("ci")
+@Tag("repeated")
 class RepairIT {
     private static final int PAGE = 4096;
     private static final int RECORDS = 600;
     private static final TopicPartition PARTITION = new TopicPartition("repaired", 0);
+
+    /** With two damages each, the two tests together still have all four kinds. */
+    private static final int DAMAGES = Integer.getInteger("repair.damages", 4);
 
     /** Each repair ends when the repaired replica leads again. */
     static final String QUICK_RETURN = "consensus.jgroups.rebalance-delay=500ms";
@@ -49,8 +53,8 @@ class RepairIT {
             List<String> sent = new ArrayList<>(produce(client, "first", RECORDS));
             BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
 
-            for (Damage damage :
-                    List.<Damage>of(RepairIT::flipABit, Files::delete, RepairIT::cut, RepairIT::zeroAPage)) {
+            for (Damage damage : List.<Damage>of(RepairIT::flipABit, Files::delete, RepairIT::cut, RepairIT::zeroAPage)
+                    .subList(0, DAMAGES)) {
                 leader.kill();
                 damage.to(segments(leader, 3).getFirst());
                 sent.addAll(repair(cluster, client, leader, sent));
@@ -67,8 +71,8 @@ class RepairIT {
             List<String> sent = new ArrayList<>(produce(client, "first", 100));
             BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
 
-            for (Damage damage :
-                    List.<Damage>of(RepairIT::flipABit, RepairIT::cut, RepairIT::zeroAPage, Files::delete)) {
+            for (Damage damage : List.<Damage>of(RepairIT::cut, RepairIT::zeroAPage, RepairIT::flipABit, Files::delete)
+                    .subList(0, DAMAGES)) {
                 assertEquals(143, leader.stop(), leader.logText());
                 damage.to(segments(leader, 1).getLast());
                 sent.addAll(repair(cluster, client, leader, sent));

@@ -127,8 +127,11 @@ class RocksRepairIT {
         for (BrokerNode node : cluster.nodes()) {
             String verified = run("verify", node);
             assertTrue(verified.contains("nothing is damaged"), verified);
-            for (TopicPartition partition : PARTITIONS) {
-                assertEquals(records(cluster.node(0), partition), records(node, partition), node.id());
+        }
+        for (TopicPartition partition : PARTITIONS) {
+            List<String> ofFirst = records(cluster.node(0), partition);
+            for (BrokerNode node : List.of(cluster.node(1), cluster.node(2))) {
+                assertEquals(ofFirst, records(node, partition), node.id());
             }
         }
     }

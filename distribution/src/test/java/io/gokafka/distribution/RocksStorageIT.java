@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers with {@code storage=rocksdb} and nothing else: everything works. */
-@Tag("ci")
+@Tag("long")
 class RocksStorageIT {
     private static final String SETTING = "storage=rocksdb";
 
@@ -43,7 +43,6 @@ class RocksStorageIT {
     }
 
     @Test
-    @Tag("long")
     void clusterOutlivesItsBrokersOneAfterTheOther() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, SETTING)) {
             run("topics", "create", "t", "--partitions", "4", "--bootstrap-server", cluster.bootstrap());

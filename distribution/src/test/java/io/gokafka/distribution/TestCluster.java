@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.security.ClientSecurity;
+import io.gokafka.cli.InProcessCommand;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
@@ -31,10 +32,14 @@ public final class TestCluster implements AutoCloseable {
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet(); // whoever got one may not listen yet
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    /** On a busy machine, a start has taken over a minute. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+
     private final List<BrokerNode> nodes = new ArrayList<>();
     private final Path directory;
     private final List<String> settings;
     private Optional<Path> login = Optional.empty();
+    private boolean runsCommandsInProcess;
 
     public TestCluster(Path directory, String... settings) {
         this.directory = directory;
@@ -111,9 +116,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public void awaitReady(BrokerNode node) {
-        Await.until(() -> node.id() + " is ready:\n" + node.logText() + node.threads(), PATIENCE, () -> {
+        Await.until(() -> node.id() + " is ready:\n" + node.logText() + node.threads(), START_TIMEOUT, () -> {
             if (!node.isRunning()) {
-                throw new IOException("the broker has ended");
+                throw new AssertionError(node.id() + " has ended:\n" + node.logText());
             }
             return node.isReady();
         });
@@ -127,11 +132,21 @@ public final class TestCluster implements AutoCloseable {
                 () -> node.status("/health/in-sync") == 200);
     }
 
+    /**
+     * Makes {@link #attempt} and {@link #run} start no JVM, which saves about two seconds of CPU time for each command. A command then follows the
+     * previous command at once, and may reach a broker that has not heard of the previous change.
+     */
+    public void runCommandsInProcess() {
+        runsCommandsInProcess = true;
+    }
+
     /** Runs a command of the built image against this cluster, with the login of {@link #connect}. */
     public Image.Result attempt(String... args) throws IOException, InterruptedException {
         Map<String, String> environment = new HashMap<>(Map.of("GOKAFKA_BOOTSTRAP_SERVER", bootstrap()));
         login.ifPresent(file -> environment.put("GOKAFKA_COMMAND_CONFIG", file.toString()));
-        return Image.built().run(Path.of("").toAbsolutePath(), environment, args);
+        return runsCommandsInProcess
+                ? InProcessCommand.run(environment, args)
+                : Image.built().run(Path.of("").toAbsolutePath(), environment, args);
     }
 
     /** The output of a command that must succeed. */

@@ -21,7 +21,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Benchmarks that nobody runs rot: each is run once here, in this process, whatever it takes. */
-@Tag("ci")
+@Tag("long")
 final class EachRunsTest {
     @TempDir
     Path directory;

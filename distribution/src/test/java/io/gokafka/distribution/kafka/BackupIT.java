@@ -148,6 +148,7 @@ final class BackupIT {
         try (TestCluster cluster = oneBroker("one", "object-store=" + store.toUri());
                 GokafkaClient client = cluster.connect()) {
             Kafka kafka = Kafka.of(cluster);
+            cluster.runCommandsInProcess();
             cluster.run("topics", "create", "orders", "--partitions", "1");
             kafka.fill("orders", 0, 100);
             cluster.run("backups", "create");

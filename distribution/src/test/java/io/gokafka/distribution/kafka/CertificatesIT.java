@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -145,10 +144,7 @@ class CertificatesIT {
             cluster.gokafka("secure", "renew");
             X509Certificate renewed = KeyFile.read(file, "").certificates().getFirst();
             assertNotEquals(old, renewed);
-            Await.until(
-                    "all ports have the new certificate",
-                    Duration.ofSeconds(10),
-                    () -> served().equals(Set.of(renewed)));
+            Await.until("all ports have the new certificate", Kafka.PATIENCE, () -> served().equals(Set.of(renewed)));
 
             Files.writeString(file, Files.readString(file).substring(0, 700));
             cluster.awaitLine("ERROR", "the earlier ones stay in use");

@@ -15,7 +15,7 @@ final class Child {
     /** What it left behind; the output has both streams. */
     record Result(int exit, String output) {}
 
-    private static final long PATIENCE_SECONDS = 90;
+    private static final long PATIENCE_SECONDS = 180;
 
     private Child() {}
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The console in Chromium; {@code console.js} has the steps. With {@code -Dgokafka.screenshots=FOLDER} it keeps pictures of all pages. */
 @ExtendWith({KafkaCluster.class, SecureCluster.Shared.class})
 @Tag("ci")
+@Tag("repeated")
 class ConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>/ü";
 
@@ -200,6 +201,8 @@ class ConsoleIT {
                 Map.of(
                         "NODE_PATH",
                         Tools.nodeModules().toString(),
+                        "LOOKS",
+                        System.getProperty("console.looks", "4"),
                         "SCREENSHOTS",
                         System.getProperty("gokafka.screenshots", "")),
                 Stream.concat(Stream.of("node", script), Stream.of(args)).toList());

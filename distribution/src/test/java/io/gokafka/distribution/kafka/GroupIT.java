@@ -75,7 +75,7 @@ class GroupIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RANGE", "COOPERATIVE_STICKY", "CONSUMER_UNIFORM"})
+    @EnumSource(names = {"RANGE", "CONSUMER_UNIFORM"})
     void theShareOfACrashedMemberGoesToTheOthers(Protocol protocol) {
         String topic = kafka.topic(PARTITIONS);
         try (Members members = new Members(kafka, Kafka.name("group"), topic)) {
@@ -91,7 +91,7 @@ class GroupIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RANGE", "COOPERATIVE_STICKY", "CONSUMER_UNIFORM", "CONSUMER_RANGE"})
+    @EnumSource(names = {"RANGE", "CONSUMER_UNIFORM"})
     void aStaticMemberComesBackToItsPartitionsAndNobodyElseNotices(Protocol protocol) {
         String topic = kafka.topic(PARTITIONS);
         try (Members members = new Members(kafka, Kafka.name("group"), topic)) {
@@ -144,7 +144,7 @@ class GroupIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RANGE", "COOPERATIVE_STICKY", "CONSUMER_UNIFORM", "CONSUMER_RANGE"})
+    @EnumSource(names = {"RANGE", "CONSUMER_UNIFORM"})
     void newPartitionsOfATopicAreAssigned(Protocol protocol) {
         String topic = kafka.topic(2);
         try (Members members = new Members(kafka, Kafka.name("group"), topic);
@@ -159,7 +159,7 @@ class GroupIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RANGE", "COOPERATIVE_STICKY", "CONSUMER_UNIFORM"})
+    @EnumSource(names = {"RANGE", "CONSUMER_UNIFORM"})
     void aPatternOfTheClientsFollowsNewTopics(Protocol protocol) {
         String prefix = Kafka.name("pattern");
         Object[] settings = Kafka.with(protocol.settings(), "group.id", Kafka.name("group"));
@@ -174,6 +174,16 @@ class GroupIT {
             kafka.fill(prefix + "-b", 0, 1);
             assertEquals(prefix + "-b", Reading.poll(consumer, 1).getFirst().topic());
         }
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @EnumSource(names = {"COOPERATIVE_STICKY", "CONSUMER_RANGE"})
+    void theSameWithOtherAssignors(Protocol protocol) {
+        theShareOfACrashedMemberGoesToTheOthers(protocol);
+        aStaticMemberComesBackToItsPartitionsAndNobodyElseNotices(protocol);
+        newPartitionsOfATopicAreAssigned(protocol);
+        aPatternOfTheClientsFollowsNewTopics(protocol);
     }
 
     @Test

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers die and are restarted under Kafka clients that stay connected. */
 @Tag("ci")
+@Tag("repeated")
 class KafkaLeaderKillIT {
-    private static final int KILLS = 3;
+    private static final int KILLS = Integer.getInteger("leader.kills", 3);
 
     @TempDir
     Path directory;

@@ -106,6 +106,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void kafkaTransactionsListsDescribesAndAborts() throws Exception {
         String topic = kafka.topic(1);
         String id = Kafka.name("t");

@@ -85,6 +85,7 @@ class ReleasedDataIT {
             }
         }
         try (Brokers brokers = new Brokers(folder, release, storage, consensus)) {
+            brokers.cluster.runCommandsInProcess();
             brokers.open(archive);
             brokers.awaitNewestLevel();
             brokers.samples().getLast().check();
@@ -177,8 +178,8 @@ class ReleasedDataIT {
             this.release = release;
             List<String> settings = new ArrayList<>(List.of("storage=" + storage, "consensus=" + consensus));
             settings.addAll(SampleBackup.settings(release.level, root));
-            cluster = new TestCluster(
-                    Files.createDirectories(root.resolve("cluster")), settings.toArray(String[]::new));
+            cluster =
+                    new TestCluster(Files.createDirectories(root.resolve("cluster")), settings.toArray(String[]::new));
             source = release.level >= SampleData.LINKS && consensus.equals("jgroups")
                     ? Optional.of(
                             new TestCluster(Files.createDirectories(root.resolve("source")), "storage=" + storage))

@@ -31,7 +31,7 @@ final class SecuredBackupIT {
     private static SecureCluster start(SeaweedFs server, String name, String value) throws Exception {
         Map<String, String> settings = new HashMap<>(server.settings());
         settings.put(name, value);
-        Map<String, String> variables = new HashMap<>();
+        Map<String, String> variables = new HashMap<>(BrokerNode.ENVIRONMENT);
         settings.forEach((key, text) ->
                 variables.put("GOKAFKA_" + key.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"), text));
         return new SecureCluster((BrokerNode node) -> node.useEnvironment(variables));

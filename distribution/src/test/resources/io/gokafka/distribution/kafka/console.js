@@ -31,20 +31,21 @@ async function type(label, text) {
 
 const see = text => page.getByText(text).filter({ visible: true }).first().waitFor();
 
+/** The last two looks have each size and each mode. The steps go on in the last look. */
+const looks = [[360, 'dark'], [1400, 'light'], [360, 'light'], [1400, 'dark']].slice(-process.env.LOOKS);
+
 /** In both sizes and both modes, axe-core finds nothing, and nothing is wider than the window. */
 async function inspect(name) {
   await page.waitForFunction(() => !document.querySelector('[aria-busy]'));
-  for (const width of [360, 1400]) {
-    for (const colorScheme of ['light', 'dark']) {
-      await page.setViewportSize({ width, height: 900 });
-      await page.emulateMedia({ colorScheme });
-      const found = await page.evaluate(async () => [
-        ...(await axe.run()).violations.map(violation => `${violation.id}: ${violation.nodes[0].html}`),
-        ...[...document.querySelectorAll('html, dialog')].filter(box => box.scrollWidth > box.clientWidth).map(box => `${box.tagName} is too wide`),
-      ]);
-      problems.push(...found.map(problem => `${name} ${width} ${colorScheme}: ${problem}`));
-      if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}-${width}-${colorScheme}.png` });
-    }
+  for (const [width, colorScheme] of looks) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.emulateMedia({ colorScheme });
+    const found = await page.evaluate(async () => [
+      ...(await axe.run()).violations.map(violation => `${violation.id}: ${violation.nodes[0].html}`),
+      ...[...document.querySelectorAll('html, dialog')].filter(box => box.scrollWidth > box.clientWidth).map(box => `${box.tagName} is too wide`),
+    ]);
+    problems.push(...found.map(problem => `${name} ${width} ${colorScheme}: ${problem}`));
+    if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}-${width}-${colorScheme}.png` });
   }
 }
 

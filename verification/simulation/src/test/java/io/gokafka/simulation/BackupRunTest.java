@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Dbackups.seeds=N} runs more seeds. A failure names the seed, and has the run's last events. */
 @Tag("ci")
+@Tag("repeated")
 class BackupRunTest {
     private static final int SEEDS = Integer.getInteger("backups.seeds", 8);
 

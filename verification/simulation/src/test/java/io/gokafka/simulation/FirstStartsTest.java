@@ -7,8 +7,9 @@ import org.junit.jupiter.api.Test;
 
 /** A failure names the seed. {@code ./simulate --first-starts --first SEED --seeds 1} repeats the run and prints its events. */
 @Tag("ci")
+@Tag("repeated")
 class FirstStartsTest {
-    private static final int SEEDS = 30;
+    private static final int SEEDS = Integer.getInteger("first-starts.seeds", 30);
 
     @Test
     void brokersFormOneClusterAndLoseNoRecordWithTheirDisks() {

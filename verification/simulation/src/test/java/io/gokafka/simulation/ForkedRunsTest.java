@@ -49,7 +49,7 @@ class ForkedRunsTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("long")
     void aSeedIsTheSameRunInTwoProcessesAtOnce() {
         try (ForkedRuns one = new ForkedRuns(Main.Kind.WHOLE_BROKERS);
                 ForkedRuns other = new ForkedRuns(Main.Kind.WHOLE_BROKERS)) {

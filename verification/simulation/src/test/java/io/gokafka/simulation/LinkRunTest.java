@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Dlinks.seeds=N} runs more seeds. A failure names the seed, and has the run's last events. */
 @Tag("ci")
+@Tag("repeated")
 class LinkRunTest {
     private static final int SEEDS = Integer.getInteger("links.seeds", 8);
 

@@ -7,8 +7,9 @@ import org.junit.jupiter.api.Test;
 
 /** A failure names the seed. {@code ./simulate --queues --first SEED --seeds 1} repeats the run and prints its events. */
 @Tag("ci")
+@Tag("repeated")
 class QueueRunTest {
-    private static final int SEEDS = 10;
+    private static final int SEEDS = Integer.getInteger("queues.seeds", 10);
 
     @Test
     void whateverGoesWrongEachRecordEndsAcceptedOrAsADeadLetter() {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Drecovery.seeds=N} runs more seeds. A failure names the seed, and has the run's last events. */
 @Tag("ci")
+@Tag("repeated")
 class RecoveryRunTest {
     private static final int SEEDS = Integer.getInteger("recovery.seeds", 8);
 

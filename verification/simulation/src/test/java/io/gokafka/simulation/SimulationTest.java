@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A failure names the seed, which repeats it exactly: {@code -Dgokafka.simulation.first=SEED -Dgokafka.simulation.seeds=1}. */
 @Tag("ci")
+@Tag("repeated")
 class SimulationTest {
     private static final int SEEDS = Integer.getInteger("gokafka.simulation.seeds", 200);
     private static final long FIRST = Long.getLong("gokafka.simulation.first", 1);

@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 
 /** A failure names the seed. {@code ./simulate --first SEED --seeds 1} repeats the run and prints its events. */
 @Tag("ci")
+@Tag("repeated")
 class WholeBrokersTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Integer.getInteger("brokers.seeds", 60);
     private static final Runs RUNS = Runs.ofWholeBrokers();
 
     @Test

@@ -42,10 +42,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What containers and pods need of whole brokers: one port for all clients, listeners for other networks, and a strict probe. */
+@Tag("ci")
 final class ContainerNeedsTest {
     /** Kafka's Metadata, version 1, for no topics. */
     private static final byte[] KAFKA_METADATA = {0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 7, -1, -1, 0, 0, 0, 0};

@@ -44,10 +44,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a link does with groups and queues, on whole brokers. */
+@Tag("ci")
 final class LinkGroupsTest {
     private static final String LINK = "old";
     private static final TopicPartition FIRST = new TopicPartition("jobs", 0);

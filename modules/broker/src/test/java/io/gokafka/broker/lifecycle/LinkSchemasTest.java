@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A link and the schemas of its source, on whole brokers. The registry of a second cluster stands beside a source in memory. */
 @SuppressWarnings("NullAway.Init")
+@Tag("ci")
 final class LinkSchemasTest {
     private static final String LINK = "main";
     private static final TopicPartition FIRST = new TopicPartition("payments", 0);

@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dead letters come back once, whatever has become of their topic, and in whichever form they were written. */
+@Tag("ci")
 final class RedriveTest extends QueueBrokerFixture {
     @ParameterizedTest
     @ValueSource(strings = {"cleanup.policy=compact", "confluent.value.schema.validation=true"})

@@ -20,12 +20,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Our TLS against the JDK's {@code SSLSocket}. It stands here, as this module makes certificates. */
-@Timeout(60)
+@Timeout(300) // two keytools and 48 MiB of ciphers take over a minute on a busy machine
+@Tag("ci")
 class TlsSocketTest {
     @Test
     void writesOfAllSizesComeBackWholeWhileKeysAreUpdated(@TempDir Path folder) throws Exception {

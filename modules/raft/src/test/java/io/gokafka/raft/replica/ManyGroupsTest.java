@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Elections of many groups at once, on a slow disk that they share. */
@@ -26,6 +27,7 @@ class ManyGroupsTest {
 
     /** Answers take longer than an election waits at other times. Each question that is repeated would make them later still. */
     @Test
+    @Tag("ci")
     void busyBrokersAskEachQuestionOnceWhenOneDies() {
         int groups = 600;
         Crowd crowd = new Crowd(Duration.ofMillis(1), Duration.ofMillis(1)).open(groups, Duration.ofMillis(20));

@@ -4,8 +4,10 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.StorageContract;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, with an index entry for every second batch or so and few open files, and a journal that is full all the time. */
+@Tag("repeated")
 class FileStorageTest extends StorageContract {
     @Override
     protected StorageProvider provider() {

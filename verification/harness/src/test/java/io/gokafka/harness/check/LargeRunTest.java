@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A run as long as a real one is judged within the memory of a test. */
 @Timeout(120)
+@Tag("long")
 class LargeRunTest {
     private static final int PARTITIONS = 12;
     private static final int RECORDS = 20_000;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, with a journal, and a disk that is all right. */
-@Tag("ci")
+@Tag("long")
 class FaultyStorageTest extends StorageContract {
     @TempDir
     Path folder;

@@ -17,10 +17,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bytes that are not what was written are found and never shown. */
+@Tag("ci")
 class DamageTest {
     private static final int ENTRIES = 60;
     private static final int SIZE = 500;

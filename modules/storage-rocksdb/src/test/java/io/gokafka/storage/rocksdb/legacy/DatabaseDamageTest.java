@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damage of what all logs share is told as damage, whatever it is: else the broker would not know that others have what is missing. It is told at every
  * opening, also when it was met in between.
  */
+@Tag("ci")
 class DatabaseDamageTest {
     private static final LogId OTHER = new LogId("other-0");
     private static final int ENTRIES = 200;

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 
 /** A process that writes is killed, again and again, with so short a write-ahead log that there are many. */
 @Tag("ci")
+@Tag("repeated")
 class KillTest extends KillContract {
     @Override
     protected StorageProvider provider() {

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Memory, files and the write-ahead log have bounds, whatever the logs' number and size. */
+@Tag("ci")
 class MemoryTest {
     private static final long MIB = 1L << 20;
 

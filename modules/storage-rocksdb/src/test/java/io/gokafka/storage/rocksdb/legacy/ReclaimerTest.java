@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** The folder shrinks to about what the logs need, soon after something was dropped, or after a start. */
+@Tag("ci")
 class ReclaimerTest {
     private static final long MB = 1_000_000;
     private static final Duration SOON = Duration.ofMillis(10);

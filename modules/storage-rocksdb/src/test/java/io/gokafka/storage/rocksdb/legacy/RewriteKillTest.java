@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process that compacts is killed, again and again: each part is as before or as after. */
 @Tag("ci")
+@Tag("repeated")
 class RewriteKillTest {
     private static final int LIVES = Integer.getInteger("kill.lives", 6);
 

@@ -7,8 +7,11 @@ import io.gokafka.tck.storage.StorageContract;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, with little memory, and batches both beside their keys and in blobs. */
+@Tag("repeated")
+@Tag("ci")
 class RocksStorageTest extends StorageContract {
     @Override
     protected StorageProvider provider() {

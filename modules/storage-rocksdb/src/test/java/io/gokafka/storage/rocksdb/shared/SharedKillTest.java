@@ -4,8 +4,10 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.storage.rocksdb.RocksStorageProvider;
 import io.gokafka.tck.storage.KillContract;
+import org.junit.jupiter.api.Tag;
 
 /** A process that writes small files is killed, again and again, while its own threads write checkpoints and the index. */
+@Tag("repeated")
 class SharedKillTest extends KillContract {
     @Override
     protected StorageProvider provider() {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract, as a broker has the storage: nearly all entries are in the last file. */
 @Tag("ci")
+@Tag("repeated")
 class SharedStorageTest extends StorageContract {
     @Override
     protected StorageProvider provider() {

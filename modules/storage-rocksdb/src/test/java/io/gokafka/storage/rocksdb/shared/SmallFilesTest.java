@@ -5,8 +5,10 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.StorageContract;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The contract with files of a few entries: nearly all entries are found by RocksDB, and many entries are moved. */
+@Tag("repeated")
 class SmallFilesTest extends StorageContract {
     @Override
     protected StorageProvider provider() {

@@ -2,8 +2,10 @@ package io.gokafka.tck.storage;
 
 import io.gokafka.api.storage.StorageProvider;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The storage in memory passes the contract, so what is tested on it counts. */
+@Tag("repeated")
 class InMemoryStorageTest extends StorageContract {
     private final InMemoryStorageProvider provider = new InMemoryStorageProvider();
 

@@ -17,16 +17,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The assignor's promises, for random groups, each from a seed. */
+@Tag("repeated")
 final class AssignorTest {
     private static final Map<String, SortedSet<TopicPartition>> NOTHING = Map.of();
 
     static LongStream seeds() {
-        return LongStream.range(0, 300);
+        return LongStream.range(0, Integer.getInteger("assignor.seeds", 300));
     }
 
     @ParameterizedTest

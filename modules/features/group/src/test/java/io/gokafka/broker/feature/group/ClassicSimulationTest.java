@@ -17,16 +17,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random lives of classic groups, each from a seed: nothing is read twice in a generation, nobody waits for ever, nothing is kept. */
+@Tag("repeated")
 final class ClassicSimulationTest {
     private static final int STEPS = 300;
     private static final int MAX_MEMBERS = 6;
 
     static LongStream seeds() {
-        return LongStream.range(0, 80);
+        return LongStream.range(0, Integer.getInteger("groups.seeds", 80));
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,12 +26,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random lives of groups, each from a seed: whatever happens, no two members read a partition, and all is well when it
  * is over.
  */
+@Tag("repeated")
 final class GroupSimulationTest {
     private static final int STEPS = 400;
     private static final int MAX_MEMBERS = 7;
 
     static LongStream seeds() {
-        return LongStream.range(0, 80);
+        return LongStream.range(0, Integer.getInteger("groups.seeds", 80));
     }
 
     @ParameterizedTest

@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Groups whose targets are too large to be stored at once. */
+@Tag("ci")
 final class LargeGroupTest {
     private static final int MEMBERS = 60;
     private static final List<String> TOPICS =

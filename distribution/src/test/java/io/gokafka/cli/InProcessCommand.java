@@ -1,0 +1,40 @@
+package io.gokafka.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gokafka.cli.io.Output;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.distribution.Image;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs a client's command in the test's JVM, with the plugins of the class path. Safe for use by several threads. */
+@NullMarked
+public final class InProcessCommand {
+    private InProcessCommand() {}
+
+    /** Runs a command to its end, with an empty input. Throws when the command takes longer than {@link Image#PATIENCE_SECONDS}. */
+    public static Image.Result run(Map<String, String> environment, String... args) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(
+                InputStream.nullInputStream(),
+                Terminal.Source.DATA,
+                new Output(out),
+                new PrintStream(err, true, UTF_8),
+                environment);
+        int exit = CompletableFuture.supplyAsync(
+                        () -> Main.run(() -> List.of(args), terminal, GokafkaClient::connect),
+                        Thread.ofPlatform().daemon()::start)
+                .orTimeout(Image.PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        return new Image.Result(exit, out.toString(UTF_8), err.toString(UTF_8));
+    }
+}
