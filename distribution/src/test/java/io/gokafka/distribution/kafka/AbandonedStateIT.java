@@ -42,7 +42,7 @@ final class AbandonedStateIT {
     @Test
     @Tag("ci")
     void aSmallBrokerRefusesNewcomersAndServesItsClients() throws Exception {
-        offer(new Load("96m", 2_600, 1_000, 8_000, 2_000));
+        offer(new Load("96m", 2_600, 1_900, 3_900, 2_000));
     }
 
     @Test
