@@ -225,7 +225,7 @@ public final class BrokerStartup {
             DiskProgress progress = new DiskProgress(directory.path(), identity, createdAt);
             if (plugins.settings()
                     .get(IntegrityKeys.ADMIT_DISK)
-                    .contains(progress.history().token())) {
+                    .stream().anyMatch(progress.history()::isAdmittedBy)) {
                 LOG.log(
                         Level.WARNING,
                         "admit-disk is set, so acknowledged records may be lost; the value is void after this start");

@@ -61,4 +61,25 @@ public record DiskHistory(UUID directory, List<DiskMark> marks) {
         return directory.toString().substring(0, 8) + "-" + lastStart() + "-"
                 + (marks.isEmpty() ? 0 : marks.getLast().step());
     }
+
+    /**
+     * The value of {@code admit-disk} that a refused process names. A process that has run on the directory stores further steps while it
+     * stops, so its value names the process instead of a step. No other copy of the directory knows that process.
+     */
+    String tokenFor(UUID process) {
+        return marks.stream()
+                .filter(mark -> mark.process().equals(process))
+                .map(DiskHistory::tokenOfProcess)
+                .findFirst()
+                .orElseGet(this::token);
+    }
+
+    /** Whether a value of {@code admit-disk} is meant for this directory. The admission makes all earlier values void. */
+    public boolean isAdmittedBy(String value) {
+        return value.equals(token()) || marks.stream().map(DiskHistory::tokenOfProcess).anyMatch(value::equals);
+    }
+
+    private static String tokenOfProcess(DiskMark mark) {
+        return mark.directory().toString().substring(0, 8) + "-" + mark.start() + "-p" + mark.process().toString().substring(0, 8);
+    }
 }

@@ -130,6 +130,6 @@ final class Objections {
     }
 
     private static String admit(Member self) {
-        return "--set admit-disk=" + self.disk().token();
+        return "--set admit-disk=" + self.disk().tokenFor(self.process());
     }
 }

@@ -61,6 +61,36 @@ final class DiskProgressTest {
     }
 
     @Test
+    void valueOfARunningProcessOutlastsFurtherStepsAndStartsButAdmitsOnce(@TempDir Path disk) throws IOException {
+        DiskProgress refused = open(disk);
+        refused.advance(() -> {});
+        String value = refused.history().tokenFor(refused.process());
+        refused.advance(() -> {});
+        assertTrue(open(disk).history().isAdmittedBy(value));
+
+        run(disk, 2);
+        DiskProgress admitted = open(disk);
+        assertTrue(admitted.history().isAdmittedBy(value));
+        admitted.forgive(0);
+        admitted.advance(() -> {});
+        assertFalse(open(disk).history().isAdmittedBy(value));
+    }
+
+    @Test
+    void valuesOfABackupDoNotAdmitTheLatestDirectory(@TempDir Path disk, @TempDir Path backup) throws IOException {
+        run(disk, 1);
+        Files.copy(disk.resolve("progress.1"), backup.resolve("progress.1"));
+        run(disk, 1);
+        DiskProgress refused = open(backup);
+        for (int steps = 0; steps < 2; steps++) {
+            String value = refused.history().tokenFor(refused.process());
+            assertTrue(open(backup).history().isAdmittedBy(value));
+            assertFalse(open(disk).history().isAdmittedBy(value));
+            refused.advance(() -> {});
+        }
+    }
+
+    @Test
     void eitherFileMayBeDamaged(@TempDir Path disk) throws IOException {
         for (String name : ProgressFile.NAMES) {
             DiskMark seen = run(disk, 2);
