@@ -21,7 +21,11 @@ public final class PauseWatch {
     /** Half of the time after which other brokers take a silent broker for dead, by default. */
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
+    /** Below this use of the heap after a collection, a larger heap would not shorten the collection. */
+    private static final int FULL_PERCENT = 70;
+
     private final LongSupplier nanos;
+    private final LongSupplier heapPercent;
     private final LongSupplier collectionMillis;
     private final Worker worker = Worker.of("pauses", TICK, this::tick);
     private final AtomicLong pausedNanos = new AtomicLong();
@@ -31,11 +35,15 @@ public final class PauseWatch {
 
     /** Watches this process. Starts no thread. */
     public PauseWatch() {
-        this(System::nanoTime, () -> collectionMillis());
+        this(System::nanoTime, () -> collectionMillis(), PauseWatch::heapPercent);
     }
 
-    /** @param collectionMillis the time of all garbage collections so far */
-    PauseWatch(LongSupplier nanos, LongSupplier collectionMillis) {
+    /**
+     * @param collectionMillis the time of all garbage collections so far
+     * @param heapPercent how much of the largest possible heap is in use
+     */
+    PauseWatch(LongSupplier nanos, LongSupplier collectionMillis, LongSupplier heapPercent) {
+this.heapPercent = heapPercent;
         this.nanos = nanos;
         this.collectionMillis = collectionMillis;
     }
@@ -63,11 +71,21 @@ public final class PauseWatch {
         collectedBefore = collected;
     }
 
-    private static String line(Duration pause, Duration collections) {
-        return "this broker was frozen for " + IncidentText.time(pause)
-                + (collections.multipliedBy(2).compareTo(pause) >= 0
-                        ? ", mostly by garbage collection; give it a larger heap (GOKAFKA_HEAP)"
-                        : ": the process or its machine was suspended, was swapping, or got no CPU time");
+    /** The time of a collection is elapsed time, so the collection of a nearly empty heap is long without CPU time too. */
+    private String line(Duration pause, Duration collections) {
+        String frozen = "this broker was frozen for " + IncidentText.time(pause);
+        if (collections.multipliedBy(2).compareTo(pause) < 0) {
+            return frozen + ": the process or its machine was suspended, was swapping, or got no CPU time";
+        }
+        long percent = heapPercent.getAsLong();
+        return percent >= FULL_PERCENT
+                ? frozen + ", mostly by garbage collection, and its heap is still " + percent + "% full; give it a larger heap (GOKAFKA_HEAP)"
+                : frozen + " during a garbage collection, but its heap is only " + percent + "% full: probably the process got too little CPU time, or was swapping";
+    }
+
+    private static long heapPercent() {
+        Runtime jvm = Runtime.getRuntime();
+        return 100 * (jvm.totalMemory() - jvm.freeMemory()) / jvm.maxMemory();
     }
 
     /** The time of all garbage collections of this JVM. The simulation replaces this method. */

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 final class PauseWatchTest {
     private long nanos = Duration.ofHours(5).toNanos();
     private long collectionMillis;
-    private final PauseWatch watch = new PauseWatch(() -> nanos, () -> collectionMillis);
+    private long heapPercent = 90;
+    private final PauseWatch watch = new PauseWatch(() -> nanos, () -> collectionMillis, () -> heapPercent);
 
     @Test
     void pausesOfASecondOrMoreAreLoggedWithTheirCauseAndAddedUp() {
@@ -25,6 +26,19 @@ final class PauseWatchTest {
             assertEquals(Duration.ofSeconds(47), watch.paused());
             assertEquals(1, logged.count("frozen for 40 s: the process or its machine was suspended"));
             assertEquals(1, logged.count("frozen for 7 s, mostly by garbage collection"));
+        }
+    }
+
+    @Test
+    void slowCollectionOfAHeapWithRoomIsBlamedOnTheCpu() {
+        try (Logged logged = Logged.of(PauseWatch.class)) {
+            watch.tick();
+            heapPercent = 12;
+            collectionMillis += 6_000;
+            tickLateBy(Duration.ofSeconds(7));
+
+            assertEquals(1, logged.count("only 12% full: probably the process got too little CPU time"));
+            assertEquals(0, logged.count("larger heap"));
         }
     }
 
