@@ -2,6 +2,7 @@ package io.gokafka.cli.command.brokers;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Invocation;
@@ -34,8 +35,10 @@ public final class BrokersRemoveCommand extends ClientCommand {
     private void remove(Invocation invocation, BrokerId id) {
         try (GokafkaClient client = connection.connect(invocation, PATIENCE);
                 MoveProgress progress = new MoveProgress(client, invocation.terminal(), _ -> true)) {
-            MajorityHint.of(client.brokers().cluster())
-                    .ifPresent(why -> invocation.err().println("warning: the removal waits: " + why));
+            Metadata.Result cluster = client.brokers().cluster();
+            MajorityHint.of(cluster).map(why -> "the removal waits: " + why)
+                    .or(() -> RemovalWarning.of(cluster.brokers(), id))
+                    .ifPresent(warning -> invocation.err().println("warning: " + warning));
             removeWhileMoving(client, id, progress);
         }
         output.showLine(

@@ -1,0 +1,79 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.distribution.Await;
+import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.Image;
+import io.gokafka.distribution.TestCluster;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The steps of {@code docs/operations/cluster.md} from one broker to three, and back. */
+@NullMarked
+@Tag("long")
+@Timeout(900)
+class GrowAndShrinkIT {
+    private final KeptState state = new KeptState();
+
+    @Test
+    void allStateMovesFromTheFirstBrokerToTheLast(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, KeptState.SETTINGS)) {
+            BrokerNode first = cluster.add();
+            cluster.startAll();
+            state.checkAndAdvance(cluster);
+            cluster.run("topics", "create", "single", "--replication-factor", "1");
+
+            BrokerNode second = cluster.add();
+            BrokerNode last = cluster.add();
+            String[] join = {"--join-addr", cluster.bootstrap()};
+            second.start(join);
+            last.start(join);
+            cluster.nodes().forEach(cluster::awaitReady);
+            KeptState.awaitReplicas(cluster, 3);
+            cluster.run("topics", "alter", "single", "--replication-factor", "3", "--wait");
+            cluster.nodes().forEach(cluster::awaitInSync);
+            first.kill();
+            state.checkAndAdvance(cluster);
+
+            Image.Result waiting = cluster.attempt("brokers", "remove", second.id(), "--timeout", "20s");
+            assertNotEquals(0, waiting.exit(), waiting::toString);
+            assertTrue(waiting.err().contains("start or remove " + first.id()), waiting::toString);
+            Kafka.of(cluster).fill("single", 0, 3);
+
+            first.start(join);
+            cluster.nodes().forEach(cluster::awaitInSync);
+            for (BrokerNode leaving : List.of(second, first)) {
+                cluster.run("brokers", "remove", leaving.id());
+                Await.until(leaving::logText, Kafka.PATIENCE, () -> !leaving.isRunning());
+            }
+            last.kill();
+            last.start(join);
+            cluster.awaitInSync(last);
+            KeptState.awaitReplicas(cluster, 1);
+            state.checkAndAdvance(cluster);
+            assertEquals(Reading.numbers(0, 3), Reading.values(Reading.all(Kafka.of(cluster), "single", 0)));
+        }
+    }
+}
