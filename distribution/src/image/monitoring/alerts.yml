@@ -220,3 +220,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires within two weeks. Run 'gokafka secure renew'."
+      - alert: GokafkaCaOrClientCertificateExpires
+        expr: max_over_time(gokafka_ca_or_client_certificate_expiring[10m]) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The CA of {{ $labels.instance }}, or a client's certificate, expires soon. 'gokafka status' names the certificate."

@@ -155,6 +155,16 @@ tests:
         eval_time: 30m
         exp_samples:
           - {labels: '{alertname="GokafkaClientStateNearLimit",state="groups",client="cache-*"}', value: 1}
+  - name: a CA that expires in one cluster
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_ca_or_client_certificate_expiring{job="k",instance="a"}', values: 1x70}
+      - {series: 'gokafka_ca_or_client_certificate_expiring{job="well",instance="b"}', values: 0x70}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{alertname="GokafkaCaOrClientCertificateExpires",job="k"}', value: 1}
   - name: tiered storage that fails in one cluster, and works in another
     interval: 1m
     input_series:

@@ -10,8 +10,6 @@ import io.gokafka.distribution.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -79,10 +77,14 @@ final class KeptState {
     private void checkAndAddSchema(TestCluster cluster) {
         try (GokafkaClient client = cluster.connect()) {
             for (int i = 0; i < round; i++) {
-                assertEquals(schemaIds.get(i), client.schemas().latest("subject" + i).version().id());
+                assertEquals(
+                        schemaIds.get(i),
+                        client.schemas().latest("subject" + i).version().id());
             }
             String text = "{\"type\":\"fixed\",\"name\":\"Id\",\"size\":" + (round + 1) + "}";
-            int id = client.schemas().register("subject" + round, new SchemaDefinition(SchemaDefinition.AVRO, text)).id();
+            int id = client.schemas()
+                    .register("subject" + round, new SchemaDefinition(SchemaDefinition.AVRO, text))
+                    .id();
             assertFalse(schemaIds.contains(id));
             schemaIds.add(id);
         }
@@ -97,7 +99,8 @@ final class KeptState {
                         () -> count + " replicas of " + Kafka.describe(admin, topic),
                         Kafka.PATIENCE,
                         () -> Kafka.describe(admin, topic).partitions().stream()
-                                .allMatch(each -> each.replicas().size() == count && each.isr().size() == count));
+                                .allMatch(each -> each.replicas().size() == count
+                                        && each.isr().size() == count));
             }
         }
     }

@@ -1,30 +1,14 @@
 package io.gokafka.distribution.kafka;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,7 +34,10 @@ class NewAddressesIT {
             move(cluster, Stream.generate(TestCluster::freePorts).limit(3).toList());
             BrokerNode waiting = cluster.node(0);
             waiting.start("--join-addr", cluster.bootstrap());
-            Await.until(waiting::logText, Kafka.PATIENCE, () -> waiting.logText().contains("name their new addresses by raft-peers"));
+            Await.until(
+                    waiting::logText,
+                    Kafka.PATIENCE,
+                    () -> waiting.logText().contains("name their new addresses by raft-peers"));
             waiting.kill();
             start(cluster, "--join-addr", cluster.bootstrap(), "--set", raftPeers(cluster));
             state.checkAndAdvance(cluster);
@@ -68,7 +55,8 @@ class NewAddressesIT {
     private void move(TestCluster cluster, List<int[]> ports) {
         cluster.nodes().forEach(BrokerNode::kill);
         for (int i = 0; i < ports.size(); i++) {
-            cluster.nodes().set(i, new BrokerNode(directory, cluster.node(i).id(), ports.get(i), List.of(KeptState.SETTINGS)));
+            cluster.nodes()
+                    .set(i, new BrokerNode(directory, cluster.node(i).id(), ports.get(i), List.of(KeptState.SETTINGS)));
         }
     }
 

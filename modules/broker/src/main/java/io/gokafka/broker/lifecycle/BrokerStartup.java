@@ -223,9 +223,7 @@ public final class BrokerStartup {
     private OwnProcess process(DataDirectory directory, Identity identity) {
         if (own == null) {
             DiskProgress progress = new DiskProgress(directory.path(), identity, createdAt);
-            if (plugins.settings()
-                    .get(IntegrityKeys.ADMIT_DISK)
-                    .stream().anyMatch(progress.history()::isAdmittedBy)) {
+            if (plugins.settings().get(IntegrityKeys.ADMIT_DISK).stream().anyMatch(progress.history()::isAdmittedBy)) {
                 LOG.log(
                         Level.WARNING,
                         "admit-disk is set, so acknowledged records may be lost; the value is void after this start");

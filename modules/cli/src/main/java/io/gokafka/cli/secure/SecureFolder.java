@@ -15,6 +15,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -159,6 +160,19 @@ public record SecureFolder(Path path) {
         KeyStore.PrivateKeyEntry found =
                 KeyFile.read(path.resolve("ca.pem"), "").identity(KeyFile.read(path.resolve("ca.key"), ""));
         return new KeyStore.PrivateKeyEntry(found.getPrivateKey(), new Certificate[] {found.getCertificate()});
+    }
+
+    /** A warning when the authority ends before a certificate that is made now for so many days. */
+    public Optional<String> authorityWarning(int days, Instant now) {
+        Instant end =
+                ((X509Certificate) authority().getCertificate()).getNotAfter().toInstant();
+        if (!end.isBefore(now.plus(Duration.ofDays(days)))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the CA " + (end.isBefore(now) ? "has expired" : "expires before this certificate,") + " at " + end
+                        + ", and clients such as librdkafka refuse the brokers from then on."
+                        + " Follow 'Rotate the CA' in docs/operations/security.md");
     }
 
     private static String brokerFile(KeyStore.PrivateKeyEntry authority, List<String> hosts, int days)

@@ -76,10 +76,12 @@ public record DiskHistory(UUID directory, List<DiskMark> marks) {
 
     /** Whether a value of {@code admit-disk} is meant for this directory. The admission makes all earlier values void. */
     public boolean isAdmittedBy(String value) {
-        return value.equals(token()) || marks.stream().map(DiskHistory::tokenOfProcess).anyMatch(value::equals);
+        return value.equals(token())
+                || marks.stream().map(DiskHistory::tokenOfProcess).anyMatch(value::equals);
     }
 
     private static String tokenOfProcess(DiskMark mark) {
-        return mark.directory().toString().substring(0, 8) + "-" + mark.start() + "-p" + mark.process().toString().substring(0, 8);
+        return mark.directory().toString().substring(0, 8) + "-" + mark.start() + "-p"
+                + mark.process().toString().substring(0, 8);
     }
 }

@@ -179,6 +179,16 @@ public final class BrokerSecurity implements AutoCloseable {
         return certificates.map(Certificates::expiry);
     }
 
+    /** See {@link Certificates#warnings}. */
+    public List<String> certificateWarnings() {
+        return certificates.map(Certificates::warnings).orElse(List.of());
+    }
+
+    /** See {@link Certificates#isCaOrClientExpiring}. */
+    public boolean isCaOrClientExpiring() {
+        return certificates.filter(Certificates::isCaOrClientExpiring).isPresent();
+    }
+
     /** See {@link Audit#refusals}. */
     public long refusals() {
         return audit.refusals();

@@ -36,7 +36,8 @@ public final class BrokersRemoveCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation, PATIENCE);
                 MoveProgress progress = new MoveProgress(client, invocation.terminal(), _ -> true)) {
             Metadata.Result cluster = client.brokers().cluster();
-            MajorityHint.of(cluster).map(why -> "the removal waits: " + why)
+            MajorityHint.of(cluster)
+                    .map(why -> "the removal waits: " + why)
                     .or(() -> RemovalWarning.of(cluster.brokers(), id))
                     .ifPresent(warning -> invocation.err().println("warning: " + warning));
             removeWhileMoving(client, id, progress);

@@ -11,16 +11,23 @@ final class RemovalWarning {
     private RemovalWarning() {}
 
     static Optional<String> of(List<BrokerInfo> members, BrokerId leaving) {
-        List<BrokerInfo> staying = members.stream().filter(each -> !each.id().equals(leaving)).toList();
+        List<BrokerInfo> staying =
+                members.stream().filter(each -> !each.id().equals(leaving)).toList();
         if (staying.size() == members.size()) {
             return Optional.empty();
         }
-        String down = staying.stream().filter(each -> !each.alive()).map(each -> each.id().value()).collect(Collectors.joining(", "));
+        String down = staying.stream()
+                .filter(each -> !each.alive())
+                .map(each -> each.id().value())
+                .collect(Collectors.joining(", "));
         if (!down.isEmpty()) {
-            return Optional.of("the removal may wait for brokers that are down, because each partition must keep a majority: start or remove " + down);
+            return Optional.of(
+                    "the removal may wait for brokers that are down, because each partition must keep a majority: start or remove "
+                            + down);
         }
         return staying.size() == 2
-                ? Optional.of("two brokers will remain, and the cluster will need both to be up: add a third broker, or shrink to one")
+                ? Optional.of(
+                        "two brokers will remain, and the cluster will need both to be up: add a third broker, or shrink to one")
                 : Optional.empty();
     }
 }

@@ -27,6 +27,7 @@ public final class SecureCertificateCommand implements Command {
                 .out()
                 .line("made " + files.getFirst() + " and " + files.getLast()
                         + "; give the user rights by 'gokafka acls allow " + user + "'");
+        options.warnOfAuthority(invocation);
         return ExitCode.OK;
     }
 }

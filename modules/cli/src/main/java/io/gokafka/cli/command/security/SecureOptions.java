@@ -1,9 +1,11 @@
 package io.gokafka.cli.command.security;
 
 import com.beust.jcommander.Parameter;
+import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.secure.SecureFolder;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /** The flags of the {@code secure} commands that make a certificate. */
 final class SecureOptions {
@@ -23,6 +25,12 @@ final class SecureOptions {
 
     SecureFolder folder() {
         return new SecureFolder(out);
+    }
+
+    /** Only a warning: brokers and Java's clients accept a certificate of an expired CA, and may need that certificate at once. */
+    void warnOfAuthority(Invocation invocation) {
+        folder().authorityWarning(days(), Instant.now())
+                .ifPresent(why -> invocation.err().println("warning: " + why));
     }
 
     int days() {

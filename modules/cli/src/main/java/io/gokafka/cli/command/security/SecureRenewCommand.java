@@ -39,6 +39,7 @@ public final class SecureRenewCommand implements Command {
                 ? "this ends it: gokafka secure revoke --serial " + Revoker.text(earlier.getSerialNumber())
                 : "take its authority out of ca.pem to end it";
         invocation.out().line("the earlier certificate stays valid; when all brokers have the new one, " + howToEnd);
+        options.warnOfAuthority(invocation);
         return ExitCode.OK;
     }
 }

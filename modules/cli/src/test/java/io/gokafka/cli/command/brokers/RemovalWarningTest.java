@@ -24,7 +24,9 @@ class RemovalWarningTest {
     }
 
     private static String warning(String leaving, boolean... alive) {
-        var members = IntStream.range(0, alive.length).mapToObj(i -> new BrokerInfo(new BrokerId("node" + i), i, Map.of(), alive[i])).toList();
+        var members = IntStream.range(0, alive.length)
+                .mapToObj(i -> new BrokerInfo(new BrokerId("node" + i), i, Map.of(), alive[i]))
+                .toList();
         return RemovalWarning.of(members, new BrokerId(leaving)).orElse("");
     }
 }

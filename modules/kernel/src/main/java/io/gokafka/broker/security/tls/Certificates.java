@@ -5,6 +5,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.tls.KeyFile;
 import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -35,7 +36,7 @@ import javax.net.ssl.TrustManager;
  */
 public final class Certificates {
     private static final System.Logger LOG = System.getLogger(Certificates.class.getName());
-    private static final Duration WARNING = Duration.ofDays(14);
+    private static final Duration LOG_INTERVAL = Duration.ofDays(1);
 
     /** A file of authorities, which may have revocation lists as well. */
     private record Authorities(List<X509Certificate> certificates, List<X509CRL> lists) {
@@ -53,6 +54,7 @@ public final class Certificates {
             OwnCertificate own,
             Optional<OwnCertificate> forClients,
             Trust trust,
+            Optional<X509Certificate> authority,
             SSLContext clients,
             SSLContext brokers,
             long sinceMillis) {
@@ -70,7 +72,9 @@ public final class Certificates {
     private final AtomicReference<InUse> inUse;
     private final PeerCertificate.Source source = new Source();
     private final Tls tls;
-    private Instant nextWarning = Instant.MIN;
+    private final ExpiringClients expiringClients = new ExpiringClients();
+    private Instant loggedAt = Instant.EPOCH;
+    private List<String> logged = List.of();
 
     /** Reads the files; throws {@link ConfigException} when they cannot be used. */
     public Certificates(Settings settings, InstantSource clock) {
@@ -124,6 +128,38 @@ public final class Certificates {
                 .orElseThrow();
     }
 
+    /** Names the broker's certificates, their CA and the clients' certificates that expire soon or have expired, each with its remedy. */
+    public List<String> warnings() {
+        return Stream.concat(ownWarnings().stream(), clientsWarning().stream()).toList();
+    }
+
+    /** Whether {@link #warnings} names the CA or a client. {@link #expiry} covers the other warnings. */
+    public boolean isCaOrClientExpiring() {
+        return authorityWarning(clock.instant()).isPresent() || clientsWarning().isPresent();
+    }
+
+    private Optional<String> clientsWarning() {
+        return expiringClients.warning(clock.instant());
+    }
+
+    private List<String> ownWarnings() {
+        Instant now = clock.instant();
+        return Stream.concat(
+                        current().shown().flatMap(own -> own.warning(now).stream()), authorityWarning(now).stream())
+                .toList();
+    }
+
+    /** Brokers and Java's clients ignore the dates of a trusted CA, so only this warning shows what OpenSSL will refuse. */
+    private Optional<String> authorityWarning(Instant now) {
+        return current()
+                .authority()
+                .filter(authority -> now.isAfter(Expiry.warningStart(authority, Expiry.CA_NOTICE)))
+                .map(authority -> "The CA '" + Printable.text(CertificateNames.subject(authority)) + "' "
+                        + Expiry.text(Expiry.of(authority), now)
+                        + ", and clients such as librdkafka refuse the broker from then on."
+                        + " Follow 'Rotate the CA' in docs/operations/security.md.");
+    }
+
     /** Takes over files that have changed. Broken files leave the earlier ones in use. */
     public void reload() {
         boolean hasChanged = false;
@@ -136,7 +172,7 @@ public final class Certificates {
             LOG.log(Level.INFO, "new TLS files are in use; the certificate expires at {0}", expiry());
             refusalOf(current().own(), current().trust()).ifPresent(why -> LOG.log(Level.ERROR, "{0}", why));
             warnOfAuthorities();
-            nextWarning = Instant.MIN;
+            loggedAt = Instant.EPOCH;
         }
         warnOfDates();
     }
@@ -216,6 +252,7 @@ public final class Certificates {
                 own,
                 shownToClients,
                 trust,
+                own.authorityAmong(trust.authorities()),
                 context(new CertificateChoice(own, shownToClients), new HandshakeTrust(trust, false, clock)),
                 context(new CertificateChoice(own, Optional.empty()), new HandshakeTrust(trust, true, clock)),
                 clock.millis());
@@ -242,22 +279,17 @@ public final class Certificates {
         }
     }
 
-    /** At most once a day. */
+    /** Once a day, and when a warning about the broker's own certificates changes. */
     private void warnOfDates() {
         Instant now = clock.instant();
-        if (now.isBefore(nextWarning)) {
+        List<String> own = ownWarnings();
+        if (own.equals(logged) && Duration.between(loggedAt, now).abs().compareTo(LOG_INTERVAL) < 0) {
             return;
         }
-        nextWarning = now.plus(Duration.ofDays(1));
+        loggedAt = now;
+        logged = own;
+        warnings().forEach(warning -> LOG.log(Level.WARNING, "{0}", warning));
         InUse used = current();
-        used.shown()
-                .filter(own -> now.plus(WARNING).isAfter(own.expiry()))
-                .forEach(own -> LOG.log(
-                        Level.WARNING,
-                        "the certificate in {0} expires at {1}: {2}",
-                        own.file(),
-                        own.expiry(),
-                        own.renewal()));
         used.trust()
                 .revocations()
                 .warnings(used.trust().authorities(), now)
@@ -268,6 +300,11 @@ public final class Certificates {
         @Override
         public Trust trust() {
             return current().trust();
+        }
+
+        @Override
+        public void usedByClient(X509Certificate certificate) {
+            expiringClients.used(certificate, clock.instant());
         }
 
         /** A peer that has a new certificate would else resume its old TLS session, and be refused again and again. */

@@ -8,7 +8,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A certificate that this broker shows, with its key.
@@ -49,6 +51,21 @@ record OwnCertificate(String file, PrivateKey key, List<X509Certificate> chain, 
     /** When the certificate, or one of its chain, expires. */
     Instant expiry() {
         return Trust.expiry(chain);
+    }
+
+    /** What an operator must know from two weeks before the expiry. */
+    Optional<String> warning(Instant now) {
+        return now.plus(Expiry.NOTICE).isAfter(expiry())
+                ? Optional.of("The certificate in " + file + " " + Expiry.text(expiry(), now)
+                        + ", and new connections fail from then on: " + renewal + ".")
+                : Optional.empty();
+    }
+
+    /** The trusted authority that has signed the chain. Of an authority that was renewed with the same key, the latest certificate. */
+    Optional<X509Certificate> authorityAmong(List<X509Certificate> trusted) {
+        return trusted.stream()
+                .filter(each -> !each.equals(certificate()) && Revocations.hasSigned(each, chain.getLast()))
+                .max(Comparator.comparing(Expiry::of));
     }
 
     /** Without the key. */

@@ -17,9 +17,14 @@ import java.util.Optional;
  * <p>Threading: safe for use by several threads; nothing waits.
  */
 public final class PeerCertificate {
+    private static final long REPORT_INTERVAL_MILLIS = 60_000;
+
     /** Gives the trust that is in force. */
     interface Source {
         Trust trust();
+
+        /** A client uses a valid certificate. Called at the login, and once a minute shortly before the certificate expires. */
+        void usedByClient(X509Certificate certificate);
 
         /** A certificate that was valid has expired at this time, so TLS sessions from before that time must not be resumed. */
         void expired(long atMillis);
@@ -33,6 +38,7 @@ public final class PeerCertificate {
     private final Instant shownAt;
     private final boolean isBroker;
     private volatile Checked checked;
+    private volatile long nextReportMillis;
 
     PeerCertificate(List<X509Certificate> chain, Source source, InstantSource clock) {
         this.chain = chain;
@@ -66,9 +72,16 @@ public final class PeerCertificate {
     public Optional<String> problem() {
         Checked last = checked;
         Trust trust = source.trust();
-        if (last.problem().isEmpty() && (last.by() != trust || clock.millis() > last.untilMillis())) {
+        long now = clock.millis();
+        if (last.problem().isEmpty() && (last.by() != trust || now > last.untilMillis())) {
             last = checkAgain(trust);
             checked = last;
+        }
+        if (!isBroker && now > nextReportMillis && last.problem().isEmpty()) {
+            nextReportMillis = Math.max(
+                    now + REPORT_INTERVAL_MILLIS,
+                    Expiry.warningStart(certificate(), Expiry.NOTICE).toEpochMilli());
+            source.usedByClient(certificate());
         }
         return last.problem();
     }

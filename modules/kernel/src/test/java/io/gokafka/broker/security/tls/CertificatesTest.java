@@ -335,6 +335,64 @@ class CertificatesTest {
         assertRefused("has expired", () -> new Broker("broker"));
     }
 
+    @Test
+    void theOwnCertificateIsNamedBeforeAndAfterItsExpiry() {
+        Certificates certificates = new Broker("broker").certificates;
+        later = Duration.ofDays(85);
+        assertEquals(List.of(), certificates.warnings());
+        later = Duration.ofDays(87);
+        assertWarns(certificates, "broker.pem expires at");
+        later = Duration.ofDays(101);
+        assertWarns(certificates, "broker.pem has expired at");
+        assertFalse(certificates.isCaOrClientExpiring());
+    }
+
+    @Test
+    void theAuthorityIsNamedUntilAnotherHasSignedTheBrokersCertificate() throws Exception {
+        openssl.run("issue broker ca /CN=broker 2000");
+        Certificates certificates = new Broker("broker").certificates;
+        later = Duration.ofDays(809);
+        assertEquals(List.of(), certificates.warnings());
+        later = Duration.ofDays(811);
+        assertWarns(certificates, "The CA 'CN=gokafka CA 1' expires at");
+        assertTrue(certificates.isCaOrClientExpiring());
+
+        openssl.run(
+                "openssl req -x509 $EC -keyout next.key -out next.pem -subj /CN=next -days 2000; cat next.pem >> trusted.pem");
+        certificates.reload();
+        assertTrue(certificates.isCaOrClientExpiring());
+        openssl.run("issue broker next /CN=broker 2000");
+        certificates.reload();
+        assertEquals(List.of(), certificates.warnings());
+    }
+
+    @Test
+    void aClientIsNamedWhileItUsesACertificateThatExpiresSoon() throws Exception {
+        openssl.run("issue renewed ca /CN=ann 50");
+        Broker broker = new Broker("broker");
+        Session old = broker.login(client("ann"));
+        assertEquals(List.of(), broker.certificates.warnings());
+
+        later = Duration.ofDays(9).plusHours(1);
+        assertTrue(old.ended().isEmpty());
+        assertWarns(broker.certificates, "'CN=ann'");
+        broker.login(client("renewed"));
+        assertFalse(broker.certificates.isCaOrClientExpiring());
+
+        later = later.plusMinutes(2);
+        assertTrue(old.ended().isEmpty());
+        assertTrue(broker.certificates.isCaOrClientExpiring());
+        later = Duration.ofDays(11);
+        assertWarns(broker.certificates, "has expired at");
+        later = Duration.ofDays(12);
+        assertEquals(List.of(), broker.certificates.warnings());
+    }
+
+    private static void assertWarns(Certificates certificates, String text) {
+        List<String> warnings = certificates.warnings();
+        assertTrue(warnings.size() == 1 && warnings.getFirst().contains(text), warnings::toString);
+    }
+
     private static void assertRefused(String reason, Executable attempt) {
         Exception refusal = assertThrows(Exception.class, attempt);
         assertTrue(String.valueOf(refusal.getMessage()).contains(reason), refusal::toString);

@@ -48,9 +48,23 @@ final class OtherProtocols {
                 .reduce((_, inner) -> inner)
                 .map(line -> "the TLS handshake with " + who + " has failed: "
                         + line.replaceAll("(\\w+\\.)+\\w+Exception: ", "")
-                        + (line.contains("PKIX path building failed")
-                                ? "; ssl.truststore.* in the client's properties must have the broker's authority, or be absent for a public one"
-                                : ""));
+                        + tlsAdvice(line, all));
+    }
+
+    private static String tlsAdvice(String line, String all) {
+        if (line.contains("PKIX path building failed")) {
+            return "; ssl.truststore.* in the client's properties must have the broker's authority, or be absent for a public one";
+        }
+        if (all.contains("NotAfter: ")) {
+            return "; by this machine's clock, the broker's certificate has expired: replace it on each broker, as by 'gokafka secure renew'";
+        }
+        if (line.contains("No subject alternative")) {
+            return "; the broker's certificate must name this host: 'gokafka secure renew --hosts HOST' adds a host";
+        }
+        if (line.contains("Received fatal alert: certificate_")) {
+            return "; the broker refuses this client's certificate, which may be expired or revoked. The broker's log or audit log has the reason";
+        }
+        return "";
     }
 
     private static String texts(Status status) {

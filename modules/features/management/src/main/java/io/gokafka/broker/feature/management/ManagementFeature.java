@@ -126,8 +126,7 @@ public final class ManagementFeature implements BrokerFeature {
                     context.find(LostBrokersInService.class).orElse(Set::of),
                     () -> Optional.of(kernel.metadata().image().level())
                             .filter(_ -> settings.get(IdentityKeys.HOLD_FEATURE_LEVEL)),
-                    context.warnings(),
-                    clock);
+                    context.warnings());
             Surveyor surveyor = new Surveyor(
                     new Surveyor.Sources(
                             kernel.self(),

@@ -43,7 +43,7 @@ public final class PauseWatch {
      * @param heapPercent how much of the largest possible heap is in use
      */
     PauseWatch(LongSupplier nanos, LongSupplier collectionMillis, LongSupplier heapPercent) {
-this.heapPercent = heapPercent;
+        this.heapPercent = heapPercent;
         this.nanos = nanos;
         this.collectionMillis = collectionMillis;
     }
@@ -79,8 +79,10 @@ this.heapPercent = heapPercent;
         }
         long percent = heapPercent.getAsLong();
         return percent >= FULL_PERCENT
-                ? frozen + ", mostly by garbage collection, and its heap is still " + percent + "% full; give it a larger heap (GOKAFKA_HEAP)"
-                : frozen + " during a garbage collection, but its heap is only " + percent + "% full: probably the process got too little CPU time, or was swapping";
+                ? frozen + ", mostly by garbage collection, and its heap is still " + percent
+                        + "% full; give it a larger heap (GOKAFKA_HEAP)"
+                : frozen + " during a garbage collection, but its heap is only " + percent
+                        + "% full: probably the process got too little CPU time, or was swapping";
     }
 
     private static long heapPercent() {

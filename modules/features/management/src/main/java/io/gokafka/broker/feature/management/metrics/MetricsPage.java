@@ -115,6 +115,10 @@ public record MetricsPage(
                 .add(elections.getAsLong());
         out.counter("gokafka_security_refusals_total", "Logins, connections and rights that were refused.")
                 .add(security.refusals());
+        out.gauge(
+                        "gokafka_ca_or_client_certificate_expiring",
+                        "1 when the CA, or a certificate that a client uses, expires soon.")
+                .add(security.isCaOrClientExpiring() ? 1 : 0);
         security.certificateExpiry()
                 .ifPresent(expiry -> out.gauge(
                                 "gokafka_certificate_expiry_timestamp_seconds",

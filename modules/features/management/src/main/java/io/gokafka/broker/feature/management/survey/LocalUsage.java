@@ -16,7 +16,6 @@ import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,6 @@ import java.util.function.Supplier;
 /** This broker's own figures. Nothing is read from disk, and no sleeping partition is woken. Safe for use by several threads. */
 public final class LocalUsage {
     private static final System.Logger LOG = System.getLogger(LocalUsage.class.getName());
-    private static final Duration CERTIFICATE_WARNING = Duration.ofDays(14);
 
     private final long started = System.nanoTime();
     private final String version;
@@ -40,7 +38,6 @@ public final class LocalUsage {
     private final LostBrokersInService lost;
     private final Supplier<Optional<FeatureLevel>> heldLevel;
     private final Supplier<List<String>> otherWarnings;
-    private final InstantSource clock;
 
     /** Takes where the figures come from. */
     public LocalUsage(
@@ -53,8 +50,7 @@ public final class LocalUsage {
             BrokerSecurity security,
             LostBrokersInService lost,
             Supplier<Optional<FeatureLevel>> heldLevel,
-            Supplier<List<String>> otherWarnings,
-            InstantSource clock) {
+            Supplier<List<String>> otherWarnings) {
         this.otherWarnings = otherWarnings;
         this.heldLevel = heldLevel;
         this.lost = lost;
@@ -65,7 +61,6 @@ public final class LocalUsage {
         this.disks = disks;
         this.traffic = traffic;
         this.security = security;
-        this.clock = clock;
     }
 
     /** The broker's version. */
@@ -123,10 +118,7 @@ public final class LocalUsage {
         } else if (disk.free() < disk.total() / 10) {
             warnings.add("Less than a tenth of its disk is free. Shorten the retention of large topics, or add space.");
         }
-        security.certificateExpiry()
-                .filter(clock.instant().plus(CERTIFICATE_WARNING)::isAfter)
-                .ifPresent(expiry -> warnings.add(
-                        "Its certificate expires at " + expiry + ". Replace it, as by 'gokafka secure renew'."));
+        warnings.addAll(security.certificateWarnings());
         if (!security.openPorts().all().isEmpty()) {
             warnings.add("Other machines reach it without TLS or a login: "
                     + String.join(", ", security.openPorts().all()) + ". See 'gokafka secure init'.");

@@ -1,0 +1,31 @@
+package io.gokafka.broker.security.tls;
+
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/** When the warning of a certificate's expiry begins, and its words. Pure. */
+final class Expiry {
+    static final Duration NOTICE = Duration.ofDays(14);
+
+    /** A new CA must reach every client. */
+    static final Duration CA_NOTICE = Duration.ofDays(90);
+
+    private Expiry() {}
+
+    static Instant of(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    /** Not before the last tenth of the certificate's life: programs renew short-lived certificates earlier than that. */
+    static Instant warningStart(X509Certificate certificate, Duration notice) {
+        Duration life = Duration.between(certificate.getNotBefore().toInstant(), of(certificate));
+        return of(certificate).minus(Collections.min(List.of(notice, life.dividedBy(10))));
+    }
+
+    static String text(Instant expiry, Instant now) {
+        return (now.isAfter(expiry) ? "has expired at " : "expires at ") + expiry;
+    }
+}
