@@ -437,7 +437,7 @@ final class BrokerCore implements AutoCloseable {
     /** Hands leadership over while requests are still answered, so that clients are sent to the new leaders. */
     @Override
     public void close() {
-        LeadershipHandover.handOver(replicas(), config.id(), consensus.reachable(), config.shutdownTimeout());
+        LeadershipHandover.handOver(replicas(), config.id(), consensus::reachable, config.shutdownTimeout());
         router.close();
         parts.close();
     }

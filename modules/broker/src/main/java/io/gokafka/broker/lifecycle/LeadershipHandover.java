@@ -5,52 +5,149 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-/** Gives up the lead of partitions before a broker stops, so that clients need not wait for an election. */
+/**
+ * Gives up the lead of partitions before a broker stops, so that clients need not wait for an election. A failed transfer is repeated with the next
+ * follower until the time is up.
+ *
+ * <p>Threading: for one thread.
+ */
 final class LeadershipHandover {
     private static final System.Logger LOG = System.getLogger(LeadershipHandover.class.getName());
+    private static final long PASS_NANOS = Duration.ofMillis(50).toNanos();
 
-    private LeadershipHandover() {}
+    /** What a handover needs of a {@link Replica}. */
+    record Group(Supplier<Optional<GroupStatus>> status, Function<BrokerId, CompletableFuture<Void>> transfer) {}
+
+    private final BrokerId self;
+    private final Supplier<Set<BrokerId>> reachable;
+    private final LongSupplier nanos;
+
+    LeadershipHandover(BrokerId self, Supplier<Set<BrokerId>> reachable, LongSupplier nanos) {
+        this.self = self;
+        this.reachable = reachable;
+        this.nanos = nanos;
+    }
 
     /** Hands over what is led here, all at once; returns when that is done or the time is up. */
-    static void handOver(List<Replica> replicas, BrokerId self, Set<BrokerId> reachable, Duration atMost) {
+    static void handOver(List<Replica> replicas, BrokerId self, Supplier<Set<BrokerId>> reachable, Duration atMost) {
         List<Replica> led = replicas.stream().filter(Replica::isLeader).toList();
-        List<CompletableFuture<Void>> transfers =
-                led.stream().map(replica -> handOver(replica, self, reachable)).toList();
+        boolean hasPeers = reachable.get().size() > 1;
+        List<Group> groups = replicas.stream()
+                .map(replica -> new Group(replica::status, replica::transferLeadership))
+                .toList();
         try {
-            CompletableFuture.allOf(transfers.toArray(CompletableFuture[]::new))
-                    .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.log(Level.DEBUG, "some partitions keep their leader until it is gone: {0}", e);
+            new LeadershipHandover(self, reachable, System::nanoTime).run(groups, atMost);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (!led.isEmpty() && reachable.size() > 1) {
+        if (!led.isEmpty() && hasPeers) {
             long handedOver =
                     led.stream().filter(replica -> !replica.isLeader()).count();
             LOG.log(Level.INFO, "handed over " + handedOver + " of this broker's " + led.size() + " leaderships");
         }
     }
 
-    private static CompletableFuture<Void> handOver(Replica replica, BrokerId self, Set<BrokerId> reachable) {
-        return replica.status()
-                .flatMap(status -> successor(status, self, reachable))
-                .map(replica::transferLeadership)
-                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    /**
+     * A leadership that comes to this broker during the wait is handed over too. Such a leadership does not prolong the wait for further ones,
+     * because brokers that stop together would pass their partitions around until the time is up.
+     */
+    void run(List<Group> groups, Duration atMost) throws InterruptedException {
+        long deadline = nanos.getAsLong() + atMost.toNanos();
+        List<Handover> all = groups.stream().map(Handover::new).toList();
+        List<Handover> pending = advance(all);
+        Set<Handover> initial = new HashSet<>(pending);
+        while (!pending.isEmpty() && deadline - nanos.getAsLong() > 0) {
+            await(pending, Math.min(PASS_NANOS, deadline - nanos.getAsLong()));
+            pending = advance(initial.isEmpty() ? pending : all);
+            initial.retainAll(new HashSet<>(pending));
+        }
     }
 
-    /** The replica that has the most of the log, among those that can be reached. Pure. */
-    static Optional<BrokerId> successor(GroupStatus status, BrokerId self, Set<BrokerId> reachable) {
-        return status.voters().stream()
-                .filter(v -> !v.equals(self) && reachable.contains(v))
-                .max(Comparator.comparingLong(v -> status.matchIndex().getOrDefault(v, -1L)));
+    /** Returns the handovers that go on. */
+    private List<Handover> advance(List<Handover> handovers) {
+        Set<BrokerId> inReach = reachable.get();
+        List<Handover> pending = new ArrayList<>();
+        for (Handover handover : handovers) {
+            if (handover.advance(inReach)) {
+                pending.add(handover);
+            }
+        }
+        return pending;
+    }
+
+    /** Only the success of all transfers ends the wait early, so a transfer that fails at once makes no busy loop. */
+    private static void await(List<Handover> pending, long timeoutNanos) throws InterruptedException {
+        CountDownLatch succeeded = new CountDownLatch(1);
+        CompletableFuture<?>[] transfers =
+                pending.stream().flatMap(each -> each.transfer.stream()).toArray(CompletableFuture<?>[]::new);
+        var _ = CompletableFuture.allOf(transfers).thenRun(succeeded::countDown);
+        var _ = succeeded.await(timeoutNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** The handover of one group. */
+    private final class Handover {
+        private final Group group;
+        private final Map<BrokerId, Integer> attempts = new HashMap<>();
+        private Optional<CompletableFuture<Void>> transfer = Optional.empty();
+
+        Handover(Group group) {
+            this.group = group;
+        }
+
+        /** Begins a transfer if one is due. Returns whether the broker should wait for this group. */
+        boolean advance(Set<BrokerId> inReach) {
+            boolean goesOn = transfer.map(
+                            last -> !last.isDone() || (last.isCompletedExceptionally() && attempt(inReach)))
+                    .orElseGet(() -> attempt(inReach));
+            if (!goesOn) {
+                transfer = Optional.empty();
+            }
+            return goesOn;
+        }
+
+        private boolean attempt(Set<BrokerId> inReach) {
+            GroupStatus status = group.status().get().orElse(null);
+            if (status == null || (!status.isLeader() && transfer.isEmpty())) {
+                return false;
+            }
+            List<BrokerId> followers = status.voters().stream()
+                    .filter(voter -> !voter.equals(self) && inReach.contains(voter))
+                    .toList();
+            if (followers.isEmpty() || followers.size() + 1 <= status.voters().size() / 2) {
+                return false; // no election can succeed
+            }
+            if (!status.isLeader()) {
+                return status.role()
+                        .leader()
+                        .isEmpty(); // the election after a failed transfer may need this broker's vote
+            }
+            BrokerId successor = successor(followers, status);
+            attempts.merge(successor, 1, Integer::sum);
+            transfer = Optional.of(group.transfer().apply(successor));
+            return true;
+        }
+
+        /** Of the followers that were tried least often, the one with the most of the log. */
+        private BrokerId successor(List<BrokerId> followers, GroupStatus status) {
+            return followers.stream()
+                    .min(Comparator.<BrokerId>comparingInt(follower -> attempts.getOrDefault(follower, 0))
+                            .thenComparingLong(follower -> -status.matchIndex().getOrDefault(follower, -1L)))
+                    .orElseThrow();
+        }
     }
 }
