@@ -100,7 +100,8 @@ public final class BrokerThrottle {
     }
 
     private static int messageBytes(long rate, int mostBytes) {
-        return (int) Math.min(mostBytes, Math.max(SMALLEST_MESSAGE, rate / MESSAGES_A_SECOND));
+        long smallest = Math.min(SMALLEST_MESSAGE, rate); // or a small log would pass any throttle in one message
+        return (int) Math.min(mostBytes, Math.max(smallest, rate / MESSAGES_A_SECOND));
     }
 
     private long rateTo(BrokerId to) {

@@ -170,4 +170,12 @@ class ThrottleTest {
         Copies.Group group = world.group(LogId.CLUSTER.value(), A).write(400, 5_000);
         assertEquals(0, secondsToFill(B, group.openEmpty(B)), 0.5);
     }
+
+    @Test
+    void aSmallLogDoesNotPassALowLimitInOneMessage() {
+        limit(100, 100);
+        Copies.Group group = world.group("g", A).write(10, 200);
+        world.pass(Duration.ofSeconds(1));
+        assertEquals(22, secondsToFill(B, group.openEmpty(B)), 8);
+    }
 }
