@@ -95,6 +95,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.validation;
     exports io.gokafka.broker.peer to
             io.gokafka.broker,
+            io.gokafka.coordinator,
             io.gokafka.feature.backups,
             io.gokafka.feature.balance,
             io.gokafka.feature.group,

@@ -11,7 +11,7 @@ import java.util.Optional;
  *     numeric node ids use it
  * @param endpoints the advertised address of each of its listeners, by transport name ({@code grpc}, {@code kafka}), and
  *     {@code http} and {@code raft}; a transport's further listeners have names such as {@code kafka.outside}
- * @param alive whether the broker that answers could reach it when it answered
+ * @param alive whether the broker that answers could reach it when it answered; for clients, a starting broker is not alive before it serves
  * @param leaving whether it is being removed from the cluster: until that is done, or given up, it gets no replicas
  * @param rack the rack or zone that it stands in, if it has {@code broker-rack}
  */

@@ -11,9 +11,10 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.client.cluster.Caller;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Administration of transactions; to write in some, use {@link GokafkaClient#transactionalProducer}.
@@ -37,7 +38,10 @@ public final class Transactions {
     public List<ListTransactions.Transaction> list() {
         return caller.everyBroker(new ListTransactions()).stream()
                 .flatMap(result -> result.transactions().stream())
-                .sorted(Comparator.comparing(ListTransactions.Transaction::transactionalId))
+                .collect(Collectors.toMap(
+                        ListTransactions.Transaction::transactionalId, each -> each, (first, _) -> first, TreeMap::new))
+                .values()
+                .stream()
                 .toList();
     }
 

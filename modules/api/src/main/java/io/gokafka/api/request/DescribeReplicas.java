@@ -24,11 +24,19 @@ public record DescribeReplicas(long known, Duration maxWait) implements Request<
      * @param version another one whenever the broker has something else to say, also after its restart
      * @param missing the replicas that do not take part; all others do
      * @param ended terms that the broker was reported to lead and leads no longer, in partitions whose next leader it does not know
+     * @param moves the moving partitions that the broker leads, and whose voters have changed since the move began
      */
-    public record Result(long version, List<Missing> missing, List<ReportLeaders.Led> ended) implements Response {
+    public record Result(long version, List<Missing> missing, List<ReportLeaders.Led> ended, List<MoveVoters> moves)
+            implements Response {
         public Result {
             missing = List.copyOf(missing);
             ended = List.copyOf(ended);
+            moves = List.copyOf(moves);
+        }
+
+        /** One without moves. */
+        public Result(long version, List<Missing> missing, List<ReportLeaders.Led> ended) {
+            this(version, missing, ended, List.of());
         }
 
         /** One without terms that have ended. */
@@ -48,6 +56,17 @@ public record DescribeReplicas(long known, Duration maxWait) implements Request<
     public record Missing(UUID topic, List<Integer> partitions, BrokerId replica, String reason) {
         public Missing {
             partitions = List.copyOf(partitions);
+        }
+    }
+
+    /**
+     * The voters of a moving partition. A new replica votes once it has caught up.
+     *
+     * @param term the term that has these voters
+     */
+    public record MoveVoters(UUID topicId, int partition, long term, List<BrokerId> voters) {
+        public MoveVoters {
+            voters = List.copyOf(voters);
         }
     }
 }

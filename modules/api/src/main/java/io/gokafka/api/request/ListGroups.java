@@ -2,7 +2,7 @@ package io.gokafka.api.request;
 
 import java.util.List;
 
-/** Lists the groups that the broker which answers coordinates. */
+/** Lists the groups that the broker which answers coordinates. Just after a change of coordinator, two brokers may list the same entry. */
 public record ListGroups() implements Request<ListGroups.Result> {
     @Override
     public Destination.ChosenBroker destination() {

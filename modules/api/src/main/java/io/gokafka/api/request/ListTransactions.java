@@ -3,7 +3,8 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Lists the transactional producers that the broker which answers coordinates. Brokers of earlier versions always list all producers.
+ * Lists the transactional producers that the broker which answers coordinates. Brokers of earlier versions always list all producers. Just after a
+ * change of coordinator, two brokers may list the same producer.
  *
  * @param openOnly lists only the producers that have an open transaction
  * @param maxBytes about how much memory the list may take; 0 or less for no limit. The oldest open transactions are preferred

@@ -33,7 +33,7 @@ record MemberCalls(OwnProcess own, ClientTransport connections) {
     /** Once a broker has answered, a silent broker is most likely down. */
     private static final Duration AFTER_FIRST_ANSWER = Duration.ofSeconds(1);
 
-    private static final UUID UNKNOWN_PROCESS = new UUID(0, 0);
+    static final UUID UNKNOWN_PROCESS = new UUID(0, 0);
 
     /** Asks all addresses at the same time, and invites nobody. Brokers that are down, silent or without a cluster are missing in the result. */
     List<Answer> askAll(Collection<HostPort> addresses) throws InterruptedException {

@@ -127,12 +127,26 @@ final class MemberContacts implements AutoCloseable {
                 Optional<Answer> answer = admission.calls().call(address, expected, others);
                 answer.ifPresent(heard -> admission.judge(List.of(heard)));
                 if (!expected.equals(kernel.self())) {
+                    noteStage(expected, answer);
                     answer.ifPresentOrElse(heard -> note(expected, heard), () -> forget(expected));
                 }
             } finally {
                 calling.remove(address);
             }
         });
+    }
+
+    /** A broker that is down has to start before it serves. Early versions tell no stage. */
+    private void noteStage(BrokerId member, Optional<Answer> answer) {
+        Optional<Boolean> serves = answer.map(Answer::report)
+                .filter(report -> report.id().equals(member))
+                .map(report ->
+                        report.stage() == Stage.SERVING || report.process().equals(MemberCalls.UNKNOWN_PROCESS));
+        if (serves.orElse(false)) {
+            kernel.directory().starting().serving(member);
+        } else if (serves.isPresent() || !kernel.directory().isReachable(member)) {
+            kernel.directory().starting().notServing(member);
+        }
     }
 
     private void note(BrokerId expected, Answer answer) {

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
@@ -44,6 +45,7 @@ public final class CoordinatorRuntime<C extends Coordinator> {
     private final HostedPartitions hosted;
     private final ClusterDirectory directory;
     private final BooleanSupplier isServing;
+    private final ListingGaps gaps = new ListingGaps(System::nanoTime);
 
     /**
      * Made once for each type on a broker.
@@ -70,7 +72,10 @@ public final class CoordinatorRuntime<C extends Coordinator> {
 
     /** Opens a partition of {@link #topic}; see {@link CoordinatorPartition#open}. The caller closes the partition. */
     public HostedPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config) {
-        return CoordinatorPartition.open(type, name, id, storage, config);
+        HostedPartition partition = CoordinatorPartition.open(type, name, id, storage, config);
+        gaps.onRole(name.partition(), false);
+        partition.replica().addRoleListener(role -> gaps.onRole(name.partition(), role instanceof Role.Leader));
+        return partition;
     }
 
     /**
@@ -155,20 +160,45 @@ public final class CoordinatorRuntime<C extends Coordinator> {
      * @throws CompletionException with any other failure of a list
      */
     public <T> List<T> listAll(Function<C, CompletableFuture<List<T>>> list) {
+        List<T> all = list(leading(), list);
+        directory.checkCoordinated(topic(), type.name());
+        return all;
+    }
+
+    <T> List<T> list(List<C> coordinators, Function<C, CompletableFuture<List<T>>> list) {
         List<T> all = new ArrayList<>();
-        for (C coordinator : leading()) {
+        for (C coordinator : coordinators) {
             try {
                 all.addAll(list.apply(coordinator).join());
             } catch (CompletionException e) {
                 if (!CoordinatorErrors.hasCode(e, ErrorCode.NOT_COORDINATOR)) {
                     throw e;
                 }
-                throw new RequestException(
-                        ErrorCode.NO_LEADER, "the coordinator of some " + type.name() + " is changing; try again");
+                throw changing();
             }
         }
-        directory.checkCoordinated(topic(), type.name());
         return all;
+    }
+
+    RequestException changing() {
+        return new RequestException(
+                ErrorCode.NO_LEADER, "the coordinator of some " + name() + " is changing; try again");
+    }
+
+    /** What is coordinated, in the plural. */
+    String name() {
+        return type.name();
+    }
+
+    /** A replica that is closed as the leader reports no further role. */
+    ListingGaps gaps() {
+        gaps.retainLed(partition -> hosted(partition).isPresent());
+        return gaps;
+    }
+
+    /** The coordinator of a partition that is open here, whatever its role. */
+    Optional<C> hosted(int partition) {
+        return hosted.find(topic(), partition).flatMap(this::coordinatorOf);
     }
 
     /** Empty while the topic does not exist. */

@@ -8,6 +8,7 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
@@ -15,8 +16,10 @@ import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.Test;
 final class CoordinatorRuntimeTest {
     private static final String IN_PARTITION_0 = "b";
     private static final String IN_PARTITION_1 = "a";
+    private static final BrokerId OTHER = new BrokerId("other");
 
     private final BrokerWorld world = new BrokerWorld();
     private final CoordinatorRuntime<Counters> runtime =
@@ -169,5 +173,67 @@ final class CoordinatorRuntimeTest {
         assertEquals(
                 ErrorCode.NO_LEADER,
                 refusal(() -> runtime.listAll(Counters::keys)).code());
+    }
+
+    private List<String> listForClient(boolean otherStillLeads) throws InterruptedException {
+        return new KeyListing<Counters, String>(
+                        world.kernel,
+                        runtime,
+                        Counters::keys,
+                        (_, _) -> List.of(IN_PARTITION_0, IN_PARTITION_1),
+                        key -> key,
+                        (_, _, _) -> {
+                            if (!otherStillLeads) {
+                                throw new RequestException(ErrorCode.NOT_LEADER, "the term has ended");
+                            }
+                        })
+                .list(RequestContext.LOCAL);
+    }
+
+    private void assertNoList(boolean otherStillLeads) {
+        assertEquals(
+                ErrorCode.NO_LEADER,
+                assertThrows(RequestException.class, () -> listForClient(otherStillLeads))
+                        .code());
+    }
+
+    @Test
+    void aFormerLeaderListsItsPartitionForAClientThatMayHaveAskedTheNewLeaderTooEarly() throws InterruptedException {
+        leadBoth();
+        world.join(OTHER);
+        raft(0).follow(Optional.of(OTHER));
+
+        assertNoList(false);
+        assertEquals(List.of(IN_PARTITION_0), listForClient(true));
+    }
+
+    @Test
+    void aFollowerListsAPartitionOnlyIfTheClientCouldNotAskItsLeader() throws InterruptedException {
+        createTopic();
+        world.join(OTHER);
+        raft(0).follow(Optional.of(OTHER));
+        raft(1).follow(Optional.of(OTHER));
+        assertEquals(List.of(), listForClient(true));
+
+        world.kernel.directory().starting().notServing(OTHER);
+        assertNoList(true);
+
+        world.kernel.directory().starting().serving(OTHER);
+        assertEquals(List.of(IN_PARTITION_0, IN_PARTITION_1), listForClient(true));
+    }
+
+    @Test
+    void aGapInListingsLastsUntilTheLastRefusedClientHasRetried() {
+        AtomicLong nanos = new AtomicLong();
+        ListingGaps gaps = new ListingGaps(nanos::get);
+        gaps.onRole(0, true);
+        gaps.onRole(0, false);
+        nanos.addAndGet(ListingGaps.LIFETIME.toNanos());
+        gaps.keep(gaps.open());
+        nanos.addAndGet(ListingGaps.LIFETIME.toNanos());
+        assertEquals(Set.of(0), gaps.open().keySet());
+
+        nanos.incrementAndGet();
+        assertEquals(Map.of(), gaps.open());
     }
 }

@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.DescribeReplicas.Missing;
+import io.gokafka.api.request.DescribeReplicas.MoveVoters;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.ArrayList;
@@ -18,12 +19,23 @@ import java.util.UUID;
  * @param version changes whenever the report changes, also after a restart of the broker
  * @param missing the reasons as text, by partition and by the replica's broker
  * @param ended the terms that the broker leads no longer, where it knows no later leader
+ * @param moves the voters of the moving partitions that the broker leads, where the move has changed the voters
  */
 public record ReplicaReport(
-        long version, Map<PartitionKey, Map<BrokerId, String>> missing, Map<PartitionKey, Long> ended) {
+        long version,
+        Map<PartitionKey, Map<BrokerId, String>> missing,
+        Map<PartitionKey, Long> ended,
+        Map<PartitionKey, MoveVoters> moves) {
     public ReplicaReport {
         missing = Map.copyOf(missing);
         ended = Map.copyOf(ended);
+        moves = Map.copyOf(moves);
+    }
+
+    /** A report without moves. */
+    public ReplicaReport(
+            long version, Map<PartitionKey, Map<BrokerId, String>> missing, Map<PartitionKey, Long> ended) {
+        this(version, missing, ended, Map.of());
     }
 
     private record Kind(UUID topic, BrokerId replica, String reason) {}
@@ -39,7 +51,9 @@ public record ReplicaReport(
         }
         Map<PartitionKey, Long> ended = new HashMap<>();
         answer.ended().forEach(led -> ended.put(new PartitionKey(led.topicId(), led.partition()), led.term()));
-        return new ReplicaReport(answer.version(), missing, ended);
+        Map<PartitionKey, MoveVoters> moves = new HashMap<>();
+        answer.moves().forEach(move -> moves.put(new PartitionKey(move.topicId(), move.partition()), move));
+        return new ReplicaReport(answer.version(), missing, ended, moves);
     }
 
     /** The report as an answer, in which partitions with the same reason go together. */
@@ -60,7 +74,8 @@ public record ReplicaReport(
                 ended.entrySet().stream()
                         .map(term -> new ReportLeaders.Led(
                                 term.getKey().topic(), term.getKey().partition(), term.getValue()))
-                        .toList());
+                        .toList(),
+                List.copyOf(moves.values()));
     }
 
     /** Why a replica is offline or out of sync; empty when the report does not name the replica. */

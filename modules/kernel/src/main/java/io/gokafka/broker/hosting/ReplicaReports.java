@@ -1,9 +1,12 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.DescribeReplicas.MoveVoters;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +28,7 @@ public final class ReplicaReports {
     private final Absences absences;
     private final Map<PartitionKey, Set<BrokerId>> behind = new ConcurrentHashMap<>();
     private final Map<PartitionKey, Long> ended = new ConcurrentHashMap<>();
+    private final Map<PartitionKey, MoveVoters> moves = new ConcurrentHashMap<>();
     private final Map<BrokerId, ReplicaReport> others = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
@@ -86,6 +90,14 @@ public final class ReplicaReports {
         return report != null && report.ended().getOrDefault(partition, Long.MIN_VALUE) >= term;
     }
 
+    /** The voters of a moving partition, as another broker that leads it has reported them. A report of an earlier term may be of an earlier move. */
+    public Optional<List<BrokerId>> votersOfMove(PartitionKey partition, ClusterImage.Leader leader) {
+        return Optional.ofNullable(others.get(leader.broker()))
+                .map(report -> report.moves().get(partition))
+                .filter(move -> move.term() >= leader.term())
+                .map(MoveVoters::voters);
+    }
+
     /** Waits until this broker's report differs from version {@code known}, or the time is up. Returns the report. */
     public ReplicaReport await(BrokerId self, long known, Duration atMost) throws InterruptedException {
         long nanos = atMost.toNanos();
@@ -112,7 +124,7 @@ public final class ReplicaReports {
         });
         behind.forEach((key, followers) -> followers.forEach(
                 follower -> missing.computeIfAbsent(key, k -> new HashMap<>()).put(follower, BEHIND)));
-        return new ReplicaReport(now, missing, ended);
+        return new ReplicaReport(now, missing, ended, moves);
     }
 
     /** Sets the lagging followers of a partition; empty when this broker does not lead the partition. */
@@ -127,6 +139,14 @@ public final class ReplicaReports {
     void ended(PartitionKey partition, Optional<Long> term) {
         Long before = term.isPresent() ? ended.put(partition, term.get()) : ended.remove(partition);
         if (!term.equals(Optional.ofNullable(before))) {
+            change();
+        }
+    }
+
+    /** Sets the voters of a moving partition that this broker leads. Empty clears the entry. */
+    void moved(PartitionKey partition, Optional<MoveVoters> voters) {
+        MoveVoters before = voters.isPresent() ? moves.put(partition, voters.get()) : moves.remove(partition);
+        if (!voters.equals(Optional.ofNullable(before))) {
             change();
         }
     }

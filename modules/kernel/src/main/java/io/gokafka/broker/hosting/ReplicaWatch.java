@@ -63,6 +63,7 @@ public final class ReplicaWatch implements AutoCloseable {
     private final Map<BrokerId, Worker> asking = new HashMap<>();
     private final AtomicBoolean looksAtAll = new AtomicBoolean();
     private final Worker worker;
+    private ClusterImage lastImage = ClusterImage.EMPTY;
 
     /** Starts the worker. */
     public ReplicaWatch(
@@ -75,6 +76,7 @@ public final class ReplicaWatch implements AutoCloseable {
         this.reports = hosted.reports();
         this.worker = Worker.start("replica-watch", LOOK, this::pass);
         consensus.onReachableChange(brokers -> looksAtAll.set(true)); // a returning broker may have lost its logs
+        metadata.onChange(_ -> worker.wake()); // other brokers need to hear of a new, empty replica at once
     }
 
     private void pass() {
@@ -86,6 +88,8 @@ public final class ReplicaWatch implements AutoCloseable {
         }
         changed.addAll(followers.unsettled());
         changed.addAll(withoutLeader);
+        changed.addAll(NewReplicas.reassigned(lastImage, image));
+        lastImage = image;
         long now = System.nanoTime();
         changed.forEach(key -> look(key, image, now));
     }
@@ -93,7 +97,11 @@ public final class ReplicaWatch implements AutoCloseable {
     private void look(PartitionKey key, ClusterImage image, long now) {
         Optional<Replica> replica = hosted.find(key).map(HostedPartition::replica);
         Optional<GroupStatus> status = replica.flatMap(Replica::status);
-        reports.areBehind(key, followers.look(key, status, now));
+        Optional<NewReplicas> added = status.flatMap(group -> NewReplicas.of(key, group, image));
+        Set<BrokerId> behind = new HashSet<>(followers.look(key, status, now));
+        added.map(NewReplicas::unfilled).ifPresent(behind::addAll);
+        reports.areBehind(key, behind);
+        reports.moved(key, added.flatMap(NewReplicas::votersOfMove));
         if (replica.isPresent() && status.flatMap(s -> s.role().leader()).isEmpty()) {
             withoutLeader.add(key);
             reports.ended(key, status.flatMap(_ -> lastTermLed(image, key)));

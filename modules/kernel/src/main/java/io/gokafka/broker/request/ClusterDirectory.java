@@ -24,6 +24,7 @@ import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.OtherClusters;
+import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicSetting;
 import java.time.Duration;
@@ -50,6 +51,7 @@ public final class ClusterDirectory {
     private final Consensus consensus;
     private final OtherClusters otherClusters = new OtherClusters();
     private final DiskStates disks = new DiskStates();
+    private final StartingBrokers starting = new StartingBrokers(System::nanoTime);
 
     /** Makes one. */
     public ClusterDirectory(
@@ -64,6 +66,19 @@ public final class ClusterDirectory {
     /** The health of the members' disks. */
     public DiskStates disks() {
         return disks;
+    }
+
+    /** The other brokers that do not serve yet. */
+    public StartingBrokers starting() {
+        return starting;
+    }
+
+    /** The brokers that clients may be sent to. Blocks for up to half a second while another broker starts. */
+    public Set<BrokerId> serving(Peers peers) throws InterruptedException {
+        starting.recheck(consensus.reachable(), (broker, timeout) -> {
+            var _ = peers.ask(broker, new Metadata(List.of(), false, false), timeout);
+        });
+        return starting.servingAmong(consensus.reachable());
     }
 
     BrokerId self() {
@@ -100,10 +115,11 @@ public final class ClusterDirectory {
 
     /** The members. */
     public List<BrokerInfo> brokers() {
-        Set<BrokerId> reachable = consensus.reachable();
-        return metadata.image().brokers().stream()
-                .map(b -> describe(b, reachable))
-                .toList();
+        return brokers(consensus.reachable());
+    }
+
+    List<BrokerInfo> brokers(Set<BrokerId> alive) {
+        return metadata.image().brokers().stream().map(b -> describe(b, alive)).toList();
     }
 
     /** A member. */
@@ -165,28 +181,34 @@ public final class ClusterDirectory {
                 .map(Metadata.Partition::partition)
                 .toList();
         if (!leaderless.isEmpty()) {
-            throw new RequestException(
-                    ErrorCode.NO_LEADER,
-                    "the list of " + what + " would be incomplete: partitions " + leaderless + " of " + internalTopic
-                            + " have no leader; try again, or start the brokers that have their replicas");
+            throw incompleteList(internalTopic, what, leaderless);
         }
     }
 
-    /** A topic with its partitions and their leaders. */
+    /** The refusal of {@link #checkCoordinated}. */
+    public static RequestException incompleteList(String internalTopic, String what, List<Integer> leaderless) {
+        return new RequestException(
+                ErrorCode.NO_LEADER,
+                "the list of " + what + " would be incomplete: partitions " + leaderless + " of " + internalTopic
+                        + " have no leader; try again, or start the brokers that have their replicas");
+    }
+
+    /** A topic with its partitions and their leaders. A moving partition has the replicas that it counts on now. */
     public Metadata.Topic describe(ClusterImage.Topic topic) {
-        return describe(topic, false);
+        return describe(topic, consensus.reachable(), false);
     }
 
     /**
      * The same for who reads and writes: of a partition that this broker led last and is about to open, it is named as the leader, so that it is
-     * asked for the partition and opens it before others. It may turn out that another one leads.
+     * asked for the partition and opens it before others. It may turn out that another one leads. A moving partition has its old and new replicas.
+     *
+     * @param serving the result of {@link #serving}
      */
-    Metadata.Topic describeForClient(ClusterImage.Topic topic) {
-        return describe(topic, true);
+    public Metadata.Topic describeForClient(ClusterImage.Topic topic, Set<BrokerId> serving) {
+        return describe(topic, serving, true);
     }
 
-    private Metadata.Topic describe(ClusterImage.Topic topic, boolean forClient) {
-        Set<BrokerId> reachable = consensus.reachable();
+    private Metadata.Topic describe(ClusterImage.Topic topic, Set<BrokerId> reachable, boolean forClient) {
         List<Metadata.Partition> partitions = new ArrayList<>(topic.partitionCount());
         for (int p = 0; p < topic.partitionCount(); p++) {
             partitions.add(describe(topic, p, reachable, forClient));
@@ -206,48 +228,31 @@ public final class ClusterDirectory {
         Optional<GroupStatus> own = own(topic, number);
         Optional<ClusterImage.Leader> last =
                 leader(topic, number, own).or(() -> forClient && own.isEmpty() ? expected(key) : Optional.empty());
-        Optional<ClusterImage.Leader> leader = last.filter(
-                l -> reachable.contains(l.broker()) && !hosted.reports().hasEnded(key, l.broker(), l.term()));
-        // Without a leader as well: those whom the group counts on are not yet those whom the metadata wants.
-        Optional<List<BrokerId>> voters =
-                own.filter(s -> s.isLeader() || leader.isEmpty()).map(GroupStatus::voters);
+        Optional<BrokerId> leader = last.filter(
+                        l -> reachable.contains(l.broker()) && !hosted.reports().hasEnded(key, l.broker(), l.term()))
+                .map(ClusterImage.Leader::broker);
         ClusterImage.Placement placement = topic.placements().get(number);
-        List<BrokerId> replicas = voters.orElse(placement.replicas());
-        Optional<BrokerId> lastLeader = last.map(ClusterImage.Leader::broker);
-        List<BrokerId> available = available(key, replicas, reachable, lastLeader);
-        if (voters.isEmpty() && placement.isMoving()) {
-            available.removeAll(
-                    unfilled(placement, available(key, placement.from(), reachable, lastLeader), lastLeader));
-        }
+        Optional<List<BrokerId>> reported =
+                placement.isMoving() ? last.flatMap(l -> hosted.reports().votersOfMove(key, l)) : Optional.empty();
+        ReplicaLists current = ReplicaLists.current(placement, own, leader, reported);
+        ReplicaLists lists = forClient ? current.forClients(placement, leader) : current;
         return new Metadata.Partition(
                 number,
-                leader.map(ClusterImage.Leader::broker),
+                leader,
                 last.map(ClusterImage.Leader::term)
                         .orElseGet(() -> own.map(s -> s.role().term()).orElse(0L)),
-                replicas,
-                available);
-    }
-
-    /**
-     * The new replicas of a move that do not count as in sync. Only the leader knows how far their copies are. So a new replica counts only in
-     * the place of an old replica that leaves and is still in sync, and a partition under repair stays under-replicated until the move ends.
-     */
-    private static List<BrokerId> unfilled(
-            ClusterImage.Placement move, List<BrokerId> oldInSync, Optional<BrokerId> leader) {
-        long leaving =
-                oldInSync.stream().filter(id -> !move.replicas().contains(id)).count();
-        return move.replicas().stream()
-                .filter(id -> !move.from().contains(id) && !leader.equals(Optional.of(id)))
-                .skip(leaving)
-                .toList();
+                lists.replicas(),
+                available(key, lists, reachable, last.map(ClusterImage.Leader::broker)));
     }
 
     /** No stream: clients ask for thousands of partitions at a time, and most often while leaders change. */
     private List<BrokerId> available(
-            PartitionKey key, List<BrokerId> replicas, Set<BrokerId> reachable, Optional<BrokerId> leader) {
-        List<BrokerId> available = new ArrayList<>(replicas.size());
-        for (BrokerId replica : replicas) {
-            if (reachable.contains(replica) && reason(key, replica, leader).isEmpty()) {
+            PartitionKey key, ReplicaLists lists, Set<BrokerId> reachable, Optional<BrokerId> leader) {
+        List<BrokerId> available = new ArrayList<>(lists.replicas().size());
+        for (BrokerId replica : lists.replicas()) {
+            if (reachable.contains(replica)
+                    && lists.filled().contains(replica)
+                    && reason(key, replica, leader).isEmpty()) {
                 available.add(replica);
             }
         }
@@ -269,7 +274,8 @@ public final class ClusterDirectory {
         if (topic.isEmpty() || !image.racks().containsValue(rack)) {
             return new ReadAdvice.Leader();
         }
-        Metadata.Partition partition = describe(topic.get(), number, consensus.reachable(), true);
+        Metadata.Partition partition =
+                describe(topic.get(), number, starting.servingAmong(consensus.reachable()), true);
         List<BrokerId> near = partition.available().stream()
                 .filter(id -> rack.equals(image.racks().get(id)))
                 .toList();

@@ -1,5 +1,6 @@
 package io.gokafka.broker.request;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
@@ -9,6 +10,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
+import io.gokafka.broker.peer.Peers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ final class MetadataHandler implements BlockingHandler<Metadata, Metadata.Result
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
     private final ClusterDirectory directory;
+    private final Peers peers;
     private final TopicLookup lookup;
     private final Duration creation;
 
@@ -39,11 +42,13 @@ final class MetadataHandler implements BlockingHandler<Metadata, Metadata.Result
             ClusterMetadata metadata,
             MetadataLeader leader,
             ClusterDirectory directory,
+            Peers peers,
             TopicLookup lookup,
             Duration creation) {
         this.metadata = metadata;
         this.leader = leader;
         this.directory = directory;
+        this.peers = peers;
         this.lookup = lookup;
         this.creation = creation;
     }
@@ -51,11 +56,12 @@ final class MetadataHandler implements BlockingHandler<Metadata, Metadata.Result
     @Override
     public Metadata.Result answer(Metadata request, RequestContext context) throws InterruptedException {
         boolean ofBroker = leader.isBroker(context);
+        Set<BrokerId> serving = ofBroker ? Set.of() : directory.serving(peers);
         List<Metadata.Topic> topics = new ArrayList<>();
         Map<String, Failure> failures = new HashMap<>();
         // A broker that asks decides by who votes in the groups: it is told what is certain.
         Function<ClusterImage.Topic, Metadata.Topic> describe =
-                ofBroker ? directory::describe : directory::describeForClient;
+                ofBroker ? directory::describe : topic -> directory.describeForClient(topic, serving);
         if (request.allTopics()) {
             metadata.image().topics().values().forEach(t -> topics.add(describe.apply(t)));
         } else {
@@ -64,7 +70,7 @@ final class MetadataHandler implements BlockingHandler<Metadata, Metadata.Result
         Map<UUID, Failure> failuresById = describeByIds(request, describe, topics);
         return new Metadata.Result(
                 directory.publicClusterId(),
-                directory.brokers(),
+                ofBroker ? directory.brokers() : directory.brokers(serving),
                 metadata.leader(),
                 metadata.replica().status().map(GroupStatus::voters).orElse(List.of()),
                 topics,

@@ -100,7 +100,9 @@ public final class RequestHandlers {
                         config.dataDirectory(),
                         kernel.space())
                 .addTo(router);
-        router.add(Metadata.class, new MetadataHandler(metadata, leader, directory, lookup, MetadataHandler.CREATION));
+        router.add(
+                Metadata.class,
+                new MetadataHandler(metadata, leader, directory, kernel.peers(), lookup, MetadataHandler.CREATION));
         BrokerId self = kernel.self();
         PartitionLeader partitions = new PartitionLeader(self, kernel.peers(), directory::leader);
         UncleanElection unclean = new UncleanElection(self, metadata, leader, hosted, directory, partitions, consensus);

@@ -1,6 +1,8 @@
 package io.gokafka.broker.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.CreateTopic;
@@ -13,12 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a broker says of a moving partition that another broker leads. */
+/** What a broker says of moving partitions and of starting brokers. */
 @Timeout(60)
 final class ClusterDirectoryTest {
     private static final BrokerId A = new BrokerId("a");
@@ -58,9 +61,7 @@ final class ClusterDirectoryTest {
         Metadata.Partition partition = afterMoveTo(A, B, NEW);
 
         assertEquals(List.of(A, B), partition.available());
-        assertEquals(
-                Map.of(NEW, "it has not caught up with the partition's leader"),
-                world.kernel.directory().missing(topic().id(), partition));
+        assertEquals(Map.of(C, "it cannot be reached"), world.kernel.directory().missing(topic().id(), partition));
     }
 
     @Test
@@ -70,6 +71,51 @@ final class ClusterDirectoryTest {
 
     @Test
     void aMoveBetweenWorkingBrokersMakesNoPartitionUnderReplicated() {
-        assertEquals(List.of(A, B, NEW), afterMoveTo(A, B, NEW).available());
+        Metadata.Partition partition = afterMoveTo(A, B, NEW);
+
+        assertEquals(List.of(A, B, C), partition.replicas());
+        assertEquals(List.of(A, B, C), partition.available());
+    }
+
+    private static Metadata.Partition partitionIn(CompletableFuture<Metadata.Result> answer) {
+        return Await.result(answer).topics().getFirst().partitions().getFirst();
+    }
+
+    @Test
+    void clientsSeeOldAndNewReplicasAndTheNewReplicaIsNotInSync() {
+        var _ = afterMoveTo(B, C, NEW);
+        Metadata.Partition told = partitionIn(world.send(new Metadata(List.of("t"), false, false)));
+
+        assertEquals(List.of(B, C, NEW, A), told.replicas());
+        assertEquals(List.of(B, C, A), told.available());
+    }
+
+    @Test
+    void aLeaderTellsClientsOfTheNewReplicaAndBrokersOnlyOfItsVoters() {
+        List<BrokerId> self = List.of(BrokerWorld.SELF);
+        Await.result(world.send(new CreateTopic("own", 0, 0, Map.of(), false, List.of(self))));
+        world.group("own", 0).holdNewVoters();
+        Await.result(world.send(new ReassignPartition("own", 0, Optional.of(List.of(NEW)))));
+        Metadata question = new Metadata(List.of("own"), false, false);
+
+        assertEquals(
+                List.of(NEW, BrokerWorld.SELF),
+                partitionIn(world.send(question)).replicas());
+        assertEquals(self, partitionIn(world.send(question)).available());
+        assertEquals(self, partitionIn(world.sendAsBroker(question)).replicas());
+    }
+
+    @Test
+    void clientsAreNotSentToAStartingBroker() {
+        Metadata question = new Metadata(List.of("t"), false, false);
+        world.kernel.directory().starting().notServing(A);
+
+        assertFalse(Await.result(world.send(question)).broker(A).orElseThrow().alive());
+        assertEquals(Optional.empty(), partitionIn(world.send(question)).leader());
+        assertEquals(List.of(B, C), partitionIn(world.send(question)).available());
+        assertTrue(Await.result(world.sendAsBroker(question))
+                .broker(A)
+                .orElseThrow()
+                .alive());
     }
 }

@@ -71,7 +71,8 @@ final class MetadataHandlerTest {
         TopicCreation creation = new TopicCreation(world.metadata, leader, directory, world.internalTopics);
         TopicLookup lookup =
                 new TopicLookup(world.metadata, world.hosted, directory, creation, new Failures(directory), true);
-        return new MetadataHandler(world.metadata, leader, directory, lookup, Duration.ofMillis(100));
+        return new MetadataHandler(
+                world.metadata, leader, directory, world.kernel.peers(), lookup, Duration.ofMillis(100));
     }
 
     @Test

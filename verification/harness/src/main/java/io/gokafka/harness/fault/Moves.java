@@ -22,14 +22,24 @@ final class Moves {
             }
             for (Metadata.Partition partition : topic.partitions()) {
                 if (random.nextBoolean()) {
-                    move(world, new TopicPartition(topic.name(), partition.partition()), partition, node, random);
+                    move(
+                            world,
+                            new TopicPartition(topic.name(), partition.partition()),
+                            wanted(topic, partition),
+                            node,
+                            random);
                 }
             }
         }
     }
 
-    private static void move(World world, TopicPartition name, Metadata.Partition partition, Node node, Random random) {
-        List<BrokerId> replicas = new ArrayList<>(partition.replicas());
+    /** A moving partition also names the replicas that leave, after the wanted replicas. */
+    static List<BrokerId> wanted(Metadata.Topic topic, Metadata.Partition partition) {
+        return partition.replicas().stream().limit(topic.replicationFactor()).toList();
+    }
+
+    private static void move(World world, TopicPartition name, List<BrokerId> wanted, Node node, Random random) {
+        List<BrokerId> replicas = new ArrayList<>(wanted);
         BrokerId target = new BrokerId(node.id());
         if (replicas.isEmpty() || replicas.contains(target)) {
             return;

@@ -107,7 +107,8 @@ final class RepeatedMoves implements Fault {
         for (Metadata.Topic topic : cluster.topics()) {
             if (topic.name().startsWith("__") == internal && !TopicChurn.owns(topic.name())) {
                 topic.partitions()
-                        .forEach(p -> placed.put(new TopicPartition(topic.name(), p.partition()), p.replicas()));
+                        .forEach(p ->
+                                placed.put(new TopicPartition(topic.name(), p.partition()), Moves.wanted(topic, p)));
             }
         }
         return placed;

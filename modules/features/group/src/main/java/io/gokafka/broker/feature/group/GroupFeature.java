@@ -101,8 +101,7 @@ public record GroupFeature(Function<KernelServices, CoordinatorClock> clocks) im
         context.provide(ShareGroups.class, shares);
         RecoveredOffsets recovered =
                 new RecoveredOffsets(kernel.self(), kernel.metadata()::image, kernel.partitionLeaders());
-        new GroupHandlers(kernel.metadata(), coordinators, kernel.topicCreation(), shares, recovered)
-                .addTo(context.requests());
+        new GroupHandlers(kernel, coordinators, kernel.topicCreation(), shares, recovered).addTo(context.requests());
         context.addJob(Worker.of(
                 "recovered-offsets", RecoveredOffsets.INTERVAL, () -> recovered.storeAll(coordinators.leading())));
         RepeatedOffsets repeated = new RepeatedOffsets(kernel.hosted(), clock);

@@ -16,8 +16,10 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.KeyListing;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.request.BlockingHandler;
+import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
 
@@ -28,16 +30,24 @@ final class GroupHandlers {
     private final TopicCreation creation;
     private final ShareGroupService shares;
     private final RecoveredOffsets recovered;
+    private final KeyListing<GroupCoordinator, ListGroups.Group> listing;
 
     GroupHandlers(
-            ClusterMetadata metadata,
+            KernelServices kernel,
             CoordinatorRuntime<GroupCoordinator> coordinators,
             TopicCreation creation,
             ShareGroupService shares,
             RecoveredOffsets recovered) {
         this.recovered = recovered;
         this.shares = shares;
-        this.metadata = metadata;
+        this.listing = new KeyListing<>(
+                kernel,
+                coordinators,
+                coordinator -> coordinator.list().thenApply(ListGroups.Result::groups),
+                (broker, timeout) ->
+                        kernel.peers().ask(broker, new ListGroups(), timeout).groups(),
+                ListGroups.Group::name);
+        this.metadata = kernel.metadata();
         this.coordinators = coordinators;
         this.creation = creation;
     }
@@ -88,9 +98,8 @@ final class GroupHandlers {
         return new FindCoordinator.Result(coordinators.locate(request.group()));
     }
 
-    private ListGroups.Result list(ListGroups request, RequestContext context) {
-        return new ListGroups.Result(
-                coordinators.listAll(coordinator -> coordinator.list().thenApply(ListGroups.Result::groups)));
+    private ListGroups.Result list(ListGroups request, RequestContext context) throws InterruptedException {
+        return new ListGroups.Result(listing.list(context));
     }
 
     private GroupCoordinator coordinator(String group) {

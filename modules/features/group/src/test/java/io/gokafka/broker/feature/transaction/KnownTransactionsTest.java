@@ -118,7 +118,7 @@ final class KnownTransactionsTest {
         world.consensus.setReachable(Set.of(BrokerWorld.SELF, OTHER));
         listing = () -> {
             coordinator().follow(Optional.of(OTHER));
-            ListTransactions.Result list = Await.result(world.send(new ListTransactions()));
+            ListTransactions.Result list = Await.result(world.sendAsBroker(new ListTransactions()));
             coordinator().lead();
             return CompletableFuture.completedFuture(list);
         };

@@ -15,6 +15,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.WriteMarkers;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
+import io.gokafka.broker.coordinator.KeyListing;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
@@ -52,9 +53,18 @@ final class TransactionHandlers {
     private final CoordinatorRuntime<TransactionCoordinator> coordinators;
     private final MarkerDelivery markers;
     private final MetadataLeader leader;
+    private final KeyListing<TransactionCoordinator, ListTransactions.Transaction> listing;
 
     TransactionHandlers(
             KernelServices kernel, CoordinatorRuntime<TransactionCoordinator> coordinators, MarkerDelivery markers) {
+        this.listing = new KeyListing<>(
+                kernel,
+                coordinators,
+                TransactionCoordinator::list,
+                (broker, timeout) -> kernel.peers()
+                        .ask(broker, new ListTransactions(), timeout)
+                        .transactions(),
+                ListTransactions.Transaction::transactionalId);
         this.metadata = kernel.metadata();
         this.directory = kernel.directory();
         this.creation = kernel.topicCreation();
@@ -79,8 +89,7 @@ final class TransactionHandlers {
                 DescribeTransaction.class,
                 (DescribeTransaction r, RequestContext c) ->
                         coordinator(r.transactionalId()).describe(r));
-        router.add(
-                ListTransactions.class, (BlockingHandler<ListTransactions, ListTransactions.Result>) (r, c) -> list(r));
+        router.addBlocking(ListTransactions.class, this::list);
         router.add(
                 HoldCommits.class,
                 (HoldCommits r, RequestContext _) ->
@@ -132,14 +141,14 @@ final class TransactionHandlers {
                         .isPresent());
     }
 
-    private ListTransactions.Result list(ListTransactions request) {
+    private ListTransactions.Result list(ListTransactions request, RequestContext context) throws InterruptedException {
         if (!request.openOnly() && request.maxBytes() <= 0) {
-            return new ListTransactions.Result(coordinators.listAll(TransactionCoordinator::list));
+            return new ListTransactions.Result(listing.list(context));
         }
-        PartialListing listing = new PartialListing(request);
+        PartialListing partial = new PartialListing(request);
         var _ = coordinators.listAll(
-                coordinator -> coordinator.list().thenAccept(listing::offer).thenApply(_ -> List.of()));
-        return listing.result();
+                coordinator -> coordinator.list().thenAccept(partial::offer).thenApply(_ -> List.of()));
+        return partial.result();
     }
 
     private CompletableFuture<WriteMarkers.Result> write(WriteMarkers request, RequestContext context) {
