@@ -81,6 +81,7 @@ public final class Agent implements ClassFileTransformer {
     /** For the JVM. */
     public static void premain(String options, Instrumentation instrumentation) {
         Wording.note(null); // loads that class before the transformer needs it
+        var _ = SmallSegments.changeOf(""); // likewise
         instrumentation.addTransformer(new Agent());
     }
 
@@ -111,7 +112,10 @@ public final class Agent implements ClassFileTransformer {
         }
         return name.startsWith("io/gokafka/transport/kafka/")
                 ? Optional.of(nodeIdsFromZero())
-                : Optional.ofNullable(HOOKED.get(name)).map(Agent::hooking).or(() -> Wording.changeOf(name));
+                : Optional.ofNullable(HOOKED.get(name))
+                        .map(Agent::hooking)
+                        .or(() -> Wording.changeOf(name))
+                        .or(() -> SmallSegments.changeOf(name));
     }
 
     /** The tests count brokers from 0, and gokafka counts from 1. A method reference to the number would be missed. */

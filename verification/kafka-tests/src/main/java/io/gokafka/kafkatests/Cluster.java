@@ -5,6 +5,7 @@ import io.gokafka.test.GokafkaBroker;
 import io.gokafka.test.GokafkaBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -109,6 +110,9 @@ final class Cluster {
                     .open(config, test.contains("Scram"))
                     .forEach((key, value) -> builder.setting(number(id), key, value));
         });
+        if (configs.firstEntry().getValue().getBoolean("remote.log.storage.system.enable")) {
+            builder.setting("object-store", newObjectStore());
+        }
         GokafkaBroker started = builder.start();
         brokers = started;
         List<AlterConfigOp> defaults = new KafkaSettings(configs.firstEntry().getValue(), ofController).ofCluster();
@@ -121,6 +125,14 @@ final class Cluster {
         }
 
         return started;
+    }
+
+    private static String newObjectStore() {
+        try {
+            return Files.createTempDirectory("objects").toUri().toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Has all rights. */

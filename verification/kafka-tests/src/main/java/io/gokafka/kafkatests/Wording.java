@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps two known differences out of the tests' comparisons, where they would hide all later checks: the wording of error messages, and the
- * shorter heartbeat interval during a rebalance.
+ * Keeps three known differences out of the tests' comparisons, where they would hide all later checks: the wording of error messages, the
+ * shorter heartbeat interval during a rebalance, and the default throttle of reassignments.
  */
 public final class Wording {
     private static final ClassDesc SELF = ClassDesc.of(Wording.class.getName());
@@ -35,6 +36,11 @@ public final class Wording {
                             .invokestatic(SELF, "note", MethodTypeDesc.ofDescriptor("(Ljava/lang/String;)V")));
             return Optional.of(skipping.andThen(ClassTransform.ACCEPT_ALL)
                     .andThen(noting)); // the JDK would merge the filters of neighbours
+        }
+        if (name.equals("org/apache/kafka/clients/admin/Config")) {
+            ClassDesc entry = ClassDesc.of("org.apache.kafka.clients.admin.ConfigEntry");
+            return Optional.of(beforeReturn(
+                    "get", code -> code.invokestatic(SELF, "unlessDefaultThrottle", MethodTypeDesc.of(entry, entry))));
         }
         return Optional.of(name)
                 .filter("org/junit/jupiter/api/AssertionUtils"::equals)
@@ -57,7 +63,7 @@ public final class Wording {
         }
     }
 
-    private static ClassTransform beforeReturn(String name, Consumer<CodeBuilder> addition) {
+    static ClassTransform beforeReturn(String name, Consumer<CodeBuilder> addition) {
         return ClassTransform.transformingMethodBodies(
                 method -> method.methodName().equalsString(name), (code, element) -> {
                     if (element instanceof ReturnInstruction) {
@@ -77,5 +83,12 @@ public final class Wording {
     /** Whether a test expects some text, and has found a broker's error message. */
     public static boolean areMessages(@Nullable Object expected, @Nullable Object actual) {
         return expected instanceof String text && !text.isEmpty() && actual != null && MESSAGES.contains(actual);
+    }
+
+    /** Kafka describes a throttle only when one is set. gokafka also describes its default, {@code move-rate}. */
+    public static @Nullable ConfigEntry unlessDefaultThrottle(@Nullable ConfigEntry entry) {
+        return entry != null && entry.isDefault() && entry.name().endsWith(".replication.throttled.rate")
+                ? null
+                : entry;
     }
 }
