@@ -141,6 +141,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} does not answer, or did not a moment ago. Check the volume."
+      - alert: GokafkaClockWrong
+        expr: gokafka_clock_wrong > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The other brokers do not confirm the clock of {{ $labels.instance }}. Run 'gokafka status', and check NTP."
       - alert: GokafkaSlowSyncs
         expr: histogram_quantile(0.99, rate(gokafka_log_sync_duration_seconds_bucket[5m])) > 0.5
         for: 10m

@@ -165,6 +165,16 @@ tests:
         eval_time: 70m
         exp_samples:
           - {labels: '{alertname="GokafkaCaOrClientCertificateExpires",job="k"}', value: 1}
+  - name: a clock that stays wrong, and a clock that is corrected
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_clock_wrong{job="k",instance="a"}', values: 0x25 1x4}
+      - {series: 'gokafka_clock_wrong{job="k",instance="b"}', values: 1x25 0x4}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GokafkaClockWrong",instance="a"}', value: 1}
   - name: tiered storage that fails in one cluster, and works in another
     interval: 1m
     input_series:

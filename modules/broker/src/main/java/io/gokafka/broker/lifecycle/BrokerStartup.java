@@ -183,7 +183,8 @@ public final class BrokerStartup {
                     plugins.settings(),
                     config.limits().maxRequestBytes(),
                     topics,
-                    instances.watch(provider.name(), security.ports()));
+                    instances.watch(provider.name(), security.ports()),
+                    clock);
             Transport transport = parts.add("transport " + provider.name(), provider.start(context));
             endpoints.put(provider.name(), transport.advertisedAddress());
             transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));

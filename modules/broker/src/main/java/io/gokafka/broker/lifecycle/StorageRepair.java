@@ -98,7 +98,7 @@ final class StorageRepair {
             return;
         }
         Instant last = Files.getLastModifiedTime(aside).toInstant();
-        if (last.isAfter(clock.instant().minus(WITHIN))) {
+        if (Duration.between(last, clock.instant()).abs().compareTo(WITHIN) < 0) {
             throw new StorageException(
                     found + "; it was set aside for damage less than an hour ago (" + aside + ", " + last
                             + "), so it is left as it is: look after the disk, then move " + aside

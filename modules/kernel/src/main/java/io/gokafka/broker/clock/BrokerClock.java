@@ -31,6 +31,11 @@ public interface BrokerClock extends InstantSource {
         return millis();
     }
 
+    /** The machine's time while a jump of the machine's clock is yet to be compared with the other brokers; otherwise {@link #millis}. */
+    default long millisAfterJump() {
+        return millis();
+    }
+
     /**
      * Whether clients have had a span of time to use something again. Outages do not count.
      *

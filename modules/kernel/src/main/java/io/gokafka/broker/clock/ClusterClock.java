@@ -69,6 +69,11 @@ public final class ClusterClock implements BrokerClock {
     }
 
     @Override
+    public long millisAfterJump() {
+        return hasJumped() ? machine.millis() : millis();
+    }
+
+    @Override
     public boolean isUnusedFor(Duration span, long lastUse) {
         Optional<Uptime> known = uptime;
         return known.isPresent() && known.get().hasServedFor(span.toMillis(), lastUse, reachedMillis(), millis());

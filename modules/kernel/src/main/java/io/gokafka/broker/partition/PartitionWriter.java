@@ -114,7 +114,7 @@ public final class PartitionWriter {
         }
         Duration wait = Deadlines.within(timeout);
         TopicConfig topic = config.get();
-        RecordBatch batch = BatchRules.check(sent, topic, now, name.topic());
+        RecordBatch batch = check(sent, topic, now);
         if (batch.isTransactional() && transaction.isEmpty()) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "the batch belongs to a transaction, and the request names none");
@@ -154,6 +154,18 @@ public final class PartitionWriter {
                         ? answer(hadByMore(proposal, topic.minInSync(), wait), appendTime, wait.plus(GRACE))
                         : answer(proposal.committed(), appendTime, wait);
         };
+    }
+
+    /** All clocks may have jumped together, as when a laptop wakes up. Producers do not retry after a refused timestamp. */
+    private RecordBatch check(RecordBatch sent, TopicConfig topic, long now) {
+        try {
+            return BatchRules.check(sent, topic, now, name.topic());
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.INVALID_TIMESTAMP) {
+                throw e;
+            }
+            return BatchRules.check(sent, topic, services.clock().millisAfterJump(), name.topic());
+        }
     }
 
     /** A batch that was appended must not be refused when it comes again, even if its schema was deleted meanwhile. */

@@ -178,6 +178,11 @@ final class PartitionWorld implements AutoCloseable {
         }
 
         @Override
+        public long millisAfterJump() {
+            return clock.millisAfterJump();
+        }
+
+        @Override
         public long reachedMillis() {
             return clock.reachedMillis();
         }

@@ -2,11 +2,14 @@ package io.gokafka.transport.grpc;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.security.Security;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.tck.transport.ScriptedBroker;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -15,6 +18,7 @@ import java.util.function.BooleanSupplier;
 /** A server with a scripted broker, and a plain gRPC channel to it, as a program in another language would have. */
 final class GrpcWorld implements AutoCloseable {
     static final int MAX_REQUEST_BYTES = 1 << 20;
+    static final Instant NOW = Instant.parse("2024-01-01T00:00:00Z");
 
     final ScriptedBroker broker = new ScriptedBroker();
     final Transport transport;
@@ -24,8 +28,9 @@ final class GrpcWorld implements AutoCloseable {
         Map<String, String> all = new HashMap<>(Map.of("transports", "grpc"));
         all.putAll(settings);
         all.put("grpc-addr", "127.0.0.1:0");
-        transport =
-                new GrpcTransportProvider().start(new TransportContext(broker, new Settings(all), MAX_REQUEST_BYTES));
+        transport = new GrpcTransportProvider()
+                .start(new TransportContext(
+                        broker, new Settings(all), MAX_REQUEST_BYTES, TopicDirectory.EMPTY, Security.OFF, () -> NOW));
         channel = connect();
     }
 

@@ -64,7 +64,7 @@ final class ProduceTest {
         assertNull(records.get(0).headers().getFirst().value());
         assertEquals(1234, records.get(0).timestamp());
         assertEquals("v", records.get(1).valueText());
-        assertTrue(records.get(1).timestamp() > 1_700_000_000_000L, "the time of arrival is filled in");
+        assertEquals(GrpcWorld.NOW.toEpochMilli(), records.get(1).timestamp(), "the time of arrival is filled in");
     }
 
     @Test

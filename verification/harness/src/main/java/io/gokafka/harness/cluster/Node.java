@@ -37,7 +37,6 @@ public final class Node {
     private boolean needsRemoval;
     private boolean leaving;
     private long clockOffSeconds;
-    private boolean clockMoved;
     private int pauses;
     private volatile boolean hasHung;
     private final List<Excuse> excuses = new CopyOnWriteArrayList<>();
@@ -182,7 +181,6 @@ public final class Node {
         startedWhenFull = disk.isFull();
         disk.prepare();
         layout.putClockOff(id, clockOffSeconds);
-        clockMoved = false;
         process = Launch.start(layout, place, id, disk, members);
         paused = false;
     }
@@ -273,18 +271,12 @@ public final class Node {
     /** Puts its wall clock off by so many seconds, over restarts too, when the run has clocks that can be. */
     public synchronized void clockOff(long seconds) throws IOException {
         clockOffSeconds = seconds;
-        clockMoved = true;
         layout.putClockOff(id, seconds);
     }
 
     /** Whether its wall clock is right. */
     public synchronized boolean isClockRight() {
         return clockOffSeconds == 0;
-    }
-
-    /** Whether its wall clock has jumped since it was started. */
-    public synchronized boolean hasClockMoved() {
-        return clockMoved;
     }
 
     /** Whether it says that it is ready. */

@@ -92,11 +92,6 @@ final class DamagedDisk implements Fault.Ongoing {
     }
 
     private void awaitRepair() throws IOException {
-        if (node.hasClockMoved()) { // the scrub goes by that clock, and may think that it has a day left
-            node.stop();
-            world.cluster().start(node);
-            world.cluster().awaitReady(node);
-        }
         long from = Files.size(node.log());
         Await.until(
                 node.id() + " has found all damage of its logs, and repaired them, see " + node.log(),

@@ -53,7 +53,8 @@ record RewritePolicy(long fileBytes) {
         for (FileUsage file : candidates) {
             boolean isWanted = (excess > 0 && isWorthCopying(file))
                     || (mergesSmall && isSmall(file))
-                    || (isMostlyDead(file) && !now.isBefore(file.since().plus(SETTLED)));
+                    || (isMostlyDead(file)
+                            && Duration.between(file.since(), now).abs().compareTo(SETTLED) >= 0);
             if (isWanted
                     && bytes < fileBytes
                     && chosen.size() < MAX_FILES_OF_A_REWRITE

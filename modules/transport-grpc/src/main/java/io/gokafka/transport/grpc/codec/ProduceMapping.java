@@ -21,7 +21,8 @@ public final class ProduceMapping implements Mapping<Produce, Produce.Result, Pr
 
     private final InstantSource clock;
 
-    ProduceMapping(InstantSource clock) {
+    /** With the clock for records that come without a timestamp. */
+    public ProduceMapping(InstantSource clock) {
         this.clock = clock;
     }
 

@@ -7,6 +7,7 @@ import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.transport.AcceptedConnection;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.transport.grpc.codec.ProduceMapping;
 import io.grpc.Server;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -72,6 +73,7 @@ public final class GrpcTransport implements Transport {
             Requests view = listener.name().isEmpty() ? broker : new ListenerView(broker, listener.endpoint());
             Services services = new Services(
                     context.settings().get(ServerSettings.HIDE_SUBJECT_ACLS) ? new EarlierClients(view) : view,
+                    new ProduceMapping(context.clock()),
                     limits,
                     drain);
             Server server = listening.start(listener, services);

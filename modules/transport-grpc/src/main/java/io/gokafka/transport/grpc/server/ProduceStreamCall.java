@@ -9,6 +9,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.transport.grpc.codec.Failures;
 import io.gokafka.transport.grpc.codec.Mappings;
+import io.gokafka.transport.grpc.codec.ProduceMapping;
 import io.gokafka.transport.grpc.proto.ProduceStreamRequest;
 import io.gokafka.transport.grpc.proto.ProduceStreamResponse;
 import io.grpc.Metadata;
@@ -32,6 +33,7 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
 
     private final ServerCall<ProduceStreamRequest, ProduceStreamResponse> call;
     private final Requests broker;
+    private final ProduceMapping produce;
     private final RequestContext caller;
     private final MemoryBudget memory;
     private final Drain drain;
@@ -46,11 +48,13 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
     ProduceStreamCall(
             ServerCall<ProduceStreamRequest, ProduceStreamResponse> call,
             Requests broker,
+            ProduceMapping produce,
             RequestContext caller,
             MemoryBudget memory,
             Drain drain) {
         this.call = call;
         this.broker = broker;
+        this.produce = produce;
         this.caller = caller;
         this.memory = memory;
         this.drain = drain;
@@ -95,9 +99,9 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
         return true;
     }
 
-    private static Produce read(ProduceStreamRequest message) {
+    private Produce read(ProduceStreamRequest message) {
         try {
-            return Mappings.PRODUCE.read(message.getRequest());
+            return produce.read(message.getRequest());
         } catch (RuntimeException e) {
             throw Answers.unreadable(e).toException();
         }

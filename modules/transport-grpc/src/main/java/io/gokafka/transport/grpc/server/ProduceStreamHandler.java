@@ -2,6 +2,7 @@ package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.request.Requests;
 import io.gokafka.transport.grpc.codec.Headers;
+import io.gokafka.transport.grpc.codec.ProduceMapping;
 import io.gokafka.transport.grpc.proto.ProduceStreamRequest;
 import io.gokafka.transport.grpc.proto.ProduceStreamResponse;
 import io.grpc.Metadata;
@@ -11,11 +12,13 @@ import io.grpc.ServerCallHandler;
 /** Opens produce streams. */
 final class ProduceStreamHandler implements ServerCallHandler<ProduceStreamRequest, ProduceStreamResponse> {
     private final Requests broker;
+    private final ProduceMapping produce;
     private final Limits limits;
     private final Drain drain;
 
-    ProduceStreamHandler(Requests broker, Limits limits, Drain drain) {
+    ProduceStreamHandler(Requests broker, ProduceMapping produce, Limits limits, Drain drain) {
         this.broker = broker;
+        this.produce = produce;
         this.limits = limits;
         this.drain = drain;
     }
@@ -24,7 +27,8 @@ final class ProduceStreamHandler implements ServerCallHandler<ProduceStreamReque
     public ServerCall.Listener<ProduceStreamRequest> startCall(
             ServerCall<ProduceStreamRequest, ProduceStreamResponse> call, Metadata headers) {
         call.sendHeaders(Headers.ofLimit(limits.maxRequestBytes()));
-        ProduceStreamCall stream = new ProduceStreamCall(call, broker, Callers.current(), limits.requests(), drain);
+        ProduceStreamCall stream =
+                new ProduceStreamCall(call, broker, produce, Callers.current(), limits.requests(), drain);
         stream.open();
         return stream;
     }

@@ -7,6 +7,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.transport.grpc.codec.Mapping;
 import io.gokafka.transport.grpc.codec.Mappings;
 import io.gokafka.transport.grpc.codec.Methods;
+import io.gokafka.transport.grpc.codec.ProduceMapping;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
@@ -22,11 +23,13 @@ import java.util.stream.Collectors;
 /** The services of the API: one handler an rpc, grouped by the service that the rpc belongs to. */
 final class Services {
     private final Requests broker;
+    private final ProduceMapping produce;
     private final Limits limits;
     private final Drain drain;
 
-    Services(Requests broker, Limits limits, Drain drain) {
+    Services(Requests broker, ProduceMapping produce, Limits limits, Drain drain) {
         this.broker = broker;
+        this.produce = produce;
         this.limits = limits;
         this.drain = drain;
     }
@@ -42,9 +45,11 @@ final class Services {
 
     private List<ServerMethodDefinition<?, ?>> methods() {
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
-        Mappings.ALL.forEach(mapping -> methods.add(unary(mapping)));
+        Mappings.ALL.forEach(
+                mapping -> methods.add(mapping instanceof ProduceMapping ? unary(produce) : unary(mapping)));
         methods.add(ServerMethodDefinition.create(
-                BoundedMarshaller.of(Methods.PRODUCE_STREAM), new ProduceStreamHandler(broker, limits, drain)));
+                BoundedMarshaller.of(Methods.PRODUCE_STREAM),
+                new ProduceStreamHandler(broker, produce, limits, drain)));
         methods.add(ServerMethodDefinition.create(
                 BoundedMarshaller.of(Methods.CONSUME),
                 ServerCalls.asyncServerStreamingCall(new ConsumeHandler(broker, limits, drain))));

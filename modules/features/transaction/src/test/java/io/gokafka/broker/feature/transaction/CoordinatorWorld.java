@@ -42,6 +42,7 @@ final class CoordinatorWorld implements AutoCloseable {
     final AtomicLong nextProducerId = new AtomicLong(100);
     final TransactionCoordinator coordinator;
     final FakeGroup group;
+    volatile Duration wallBehind = Duration.ZERO;
 
     private final AtomicLong ahead = new AtomicLong();
     private final Replica replica = Replica.create(LOG, new MemoryDisk().open().open(LOG, LogConfig.DEFAULT));
@@ -52,8 +53,8 @@ final class CoordinatorWorld implements AutoCloseable {
     }
 
     private CoordinatorWorld(TransactionSettings settings) {
-        CoordinatorClock clock =
-                new CoordinatorClock(() -> Instant.now().plusNanos(ahead.get()), () -> System.nanoTime() + ahead.get());
+        CoordinatorClock clock = new CoordinatorClock(
+                () -> Instant.now().plusNanos(ahead.get()).minus(wallBehind), () -> System.nanoTime() + ahead.get());
         machine = StateMachine.start(
                 new TransactionsState(() -> FeatureLevel.TRANSACTIONS),
                 new ReplayLog(replica),

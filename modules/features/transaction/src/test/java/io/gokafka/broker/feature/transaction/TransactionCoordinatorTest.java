@@ -373,4 +373,21 @@ final class TransactionCoordinatorTest {
         world.pass(Duration.ofDays(8));
         assertNotEquals(TransactionState.ONGOING, state(), "it was aborted, and is not forgotten with it");
     }
+
+    @Test
+    void aClockThatGoesBackAnHourHoldsUpNoEndAndNoTimeout() {
+        ProducerIdentity producer = world.init();
+        world.join(producer, FIRST);
+        world.tick();
+        world.wallBehind = Duration.ofHours(1);
+        world.pass(Duration.ofSeconds(60));
+        world.wallBehind = Duration.ofHours(2);
+        long beforeEnd = world.logSize();
+
+        Await.until("the end is stored", () -> {
+            world.tick();
+            return world.logSize() > beforeEnd;
+        });
+        assertEquals(TransactionState.ABORTED, state());
+    }
 }

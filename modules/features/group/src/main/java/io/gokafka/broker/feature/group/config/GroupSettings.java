@@ -71,7 +71,7 @@ public record GroupSettings(
             Duration.ofMinutes(1),
             Duration.ofDays(3650),
             "How long a group's committed offsets are kept after its last member has left. For a group that"
-                    + " never had members, the time counts from the last commit.");
+                    + " never had members, and for a topic that no member subscribes to, the time counts from the last commit.");
 
     private static final ConfigKey<Integer> MAX_OFFSETS = ConfigKey.integer(
             "group-max-offsets",
