@@ -58,6 +58,14 @@ public interface Transport extends AutoCloseable {
      */
     default void disconnectClients() {}
 
+    /**
+     * What an operator should know about this transport's clients now, for {@code gokafka status}: a bounded number of warnings, each with its
+     * remedy. The broker escapes control characters. Must not block.
+     */
+    default List<String> warnings() {
+        return List.of();
+    }
+
     /** Takes no new requests, lets those in progress end within a few seconds, and releases the address. */
     @Override
     void close();

@@ -72,6 +72,7 @@ import io.gokafka.broker.request.RequestHandlers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.tier.TieredReads;
 import io.gokafka.broker.topic.TopicConfig;
@@ -218,6 +219,8 @@ final class BrokerCore implements AutoCloseable {
         installed.provide(ObjectStores.class, plugins.objectStores());
         ClockJobs clocks = new ClockJobs(clock, kernel, consensus, admission.calls());
         clocks.install(installed, directory.path(), running.ready());
+        transports.forEach(transport -> installed.addWarnings(
+                () -> transport.warnings().stream().map(Printable::message).toList()));
         features.install(installed);
         LostBrokerRequests.refuse(kernel);
 

@@ -153,6 +153,11 @@ final class Listeners implements AutoCloseable {
         }
 
         @Override
+        public List<String> warnings() {
+            return real.warnings();
+        }
+
+        @Override
         public void offerForeignConnectionsTo(Predicate<AcceptedConnection> others) {
             real.offerForeignConnectionsTo(others);
         }

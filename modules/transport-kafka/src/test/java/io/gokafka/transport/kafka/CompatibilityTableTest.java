@@ -8,6 +8,7 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Asked;
+import io.gokafka.transport.kafka.server.KafkaApis;
 import io.gokafka.transport.kafka.server.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ class CompatibilityTableTest {
                 .formatted(
                         api.key().id,
                         api.key().name,
-                        api.oldest(),
+                        KafkaApis.oldestServed(api),
                         api.newest(),
                         api.key().oldestVersion(),
                         api.key().latestVersion(false));

@@ -28,8 +28,11 @@ public class KafkaRequests extends Measured {
     @Param({"16384"})
     int batchBytes;
 
-    private final Dispatcher dispatcher =
-            new Dispatcher(ServerSettings.NAME, Rights.ALL, new Throttle(Quotas.NONE, System::nanoTime));
+    private final Dispatcher dispatcher = new Dispatcher(
+            ServerSettings.NAME,
+            Rights.ALL,
+            new Throttle(Quotas.NONE, System::nanoTime),
+            new UnservedClients(System::nanoTime));
     private final Login login = Login.as(Session.ANONYMOUS);
     private final Sink sink = new Sink();
     private final RequestMemory budget = new RequestMemory(BUDGET, System::nanoTime);

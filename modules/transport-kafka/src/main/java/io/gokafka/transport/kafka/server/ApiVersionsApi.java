@@ -53,7 +53,7 @@ final class ApiVersionsApi extends AbstractApi<ApiVersionsRequestData> {
     private static ApiVersion range(Api<?> api) {
         return new ApiVersion()
                 .setApiKey(api.key().id)
-                .setMinVersion(api.key() == ApiKeys.PRODUCE ? LISTED_OLDEST_PRODUCE : api.oldest())
+                .setMinVersion(api.key() == ApiKeys.PRODUCE ? LISTED_OLDEST_PRODUCE : KafkaApis.oldestServed(api))
                 .setMaxVersion(api.newest());
     }
 

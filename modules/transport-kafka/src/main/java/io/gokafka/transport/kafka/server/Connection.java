@@ -80,7 +80,7 @@ final class Connection {
         this.wrongProtocolReply = limits.wrongProtocolReply();
         link = new Link(channel, received, admission, entrance);
         throttle = new Throttle(entrance.security().quotas(), limits.nanos());
-        dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle);
+        dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle, limits.unserved());
         this.onEnd = onEnd;
         progress = new Progress(limits.nanos());
         newLogin = new NewLogin(progress, throttle, limits.nanos());

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
  * @param memory of requests in progress
  * @param memoryWithoutRights the same for users who have no right at all, so that their requests keep no other request waiting
  * @param strangers says why connections were closed
+ * @param unserved the clients that have asked for a version that is not served
  * @param wrongProtocolReply answers clients of other protocols
  * @param nanos as {@link System#nanoTime}
  */
@@ -17,5 +18,6 @@ record ConnectionLimits(
         RequestMemory memory,
         RequestMemory memoryWithoutRights,
         StrangersLog strangers,
+        UnservedClients unserved,
         WrongProtocolReply wrongProtocolReply,
         LongSupplier nanos) {}

@@ -18,7 +18,7 @@ final class Decoder {
     private static final long MOST_MEMORY = Runtime.getRuntime().maxMemory() / 4;
 
     /** A larger request is costly, unless its bytes are records. */
-    private static final int CHEAP_BYTES = 256 << 10;
+    static final int CHEAP_BYTES = 256 << 10;
 
     /** Producers and consumers of many partitions send such requests all the time, and must not queue behind other clients. */
     private static final int CHEAP_PARTITIONS = 8 * PortLimits.CHEAP_PARTS;

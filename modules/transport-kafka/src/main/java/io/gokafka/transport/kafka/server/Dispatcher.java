@@ -40,10 +40,12 @@ final class Dispatcher {
     private final String endpoint;
     private final Rights rights;
     private final Throttle throttle;
+    private final UnservedClients unserved;
     private final Cleanups cleanups = new Cleanups();
 
     /** For requests that come to the listener with this {@linkplain Call#endpoint name}. */
-    Dispatcher(String endpoint, Rights rights, Throttle throttle) {
+    Dispatcher(String endpoint, Rights rights, Throttle throttle, UnservedClients unserved) {
+        this.unserved = unserved;
         this.rights = rights;
         this.throttle = throttle;
         this.endpoint = endpoint;
@@ -73,13 +75,16 @@ final class Dispatcher {
     private <Q extends ApiMessage> PendingAnswer dispatch(
             Api<Q> api, Frame frame, String remote, Login login, @Nullable ThrottledProduce throttled)
             throws InterruptedException {
-        ByteBuffer bytes = frame.bytes();
-        short version = bytes.getShort(Short.BYTES);
-        RequestHeaderData header = Decoder.header(api, version, bytes);
+        short asked = frame.bytes().getShort(Short.BYTES);
+        RequestHeaderData header = Decoder.header(api, asked, frame.bytes());
+        OldVersion old =
+                asked < api.oldest() ? OldVersion.find(api.key(), asked).orElse(null) : null;
+        short version = old == null ? asked : (short) old.servedAs();
         if (version < api.oldest() || version > api.newest()) {
-            return unsupported(api, header, frame);
+            return unsupported(api, header, frame, remote, login);
         }
         Session session = login.session().orElse(Session.ANONYMOUS);
+        ByteBuffer bytes = old == null ? frame.bytes() : converted(old, frame.bytes(), session);
         boolean hasRights = rights.hasAny(session);
         Optional<Q> cheap = Decoder.cheapBody(api, version, bytes, hasRights);
         Q body = cheap.orElseGet(() ->
@@ -93,17 +98,25 @@ final class Dispatcher {
         boolean staysHere = cheap.isPresent() || Login.isStep(api.key()) || (hasRights && WAITING.contains(api.key()));
         CompletableFuture<? extends ApiMessage> answer =
                 staysHere ? api.answer(body, call) : answerOnCpuThreads(api, body, call);
-        Consumer<ApiMessage> count = throttle.count(api.key(), version, bytes.limit(), client);
+        Consumer<ApiMessage> count =
+                throttle.count(api.key(), version, frame.bytes().limit(), client);
         return new PendingAnswer(
                 header.correlationId(),
                 api.key().responseHeaderVersion(version),
                 version,
+                old,
                 api.isAnswered(body),
                 api.isLongPoll(),
                 isLast::get,
                 answer,
                 fit == null ? count : fit.andThen(count),
                 frame.memory());
+    }
+
+    private static ByteBuffer converted(OldVersion old, ByteBuffer body, Session session) {
+        return body.remaining() <= Decoder.CHEAP_BYTES
+                ? old.convertRequest(body)
+                : CpuThreads.REQUESTS.call(List.of(session.user()), () -> old.convertRequest(body));
     }
 
     private static <Q extends ApiMessage> CompletableFuture<? extends ApiMessage> answerOnCpuThreads(
@@ -118,15 +131,19 @@ final class Dispatcher {
     }
 
     /** Only who asks for the versions is told that there are others. */
-    private static PendingAnswer unsupported(Api<?> api, RequestHeaderData header, Frame frame) {
+    private PendingAnswer unsupported(Api<?> api, RequestHeaderData header, Frame frame, String remote, Login login) {
         if (!(api instanceof ApiVersionsApi versions)) {
+            if (login.session().isPresent()) { // a stranger must not write into the status
+                unserved.add(text(header.clientId()), remote, api, header.requestApiVersion());
+            }
             throw new BadRequestException(api.key() + " version " + header.requestApiVersion()
-                    + " is not served: allowed are " + api.oldest() + " to " + api.newest());
+                    + " is not served: allowed are " + KafkaApis.oldestServed(api) + " to " + api.newest());
         }
         return new PendingAnswer(
                 header.correlationId(),
                 (short) 0,
                 (short) 0,
+                null,
                 true,
                 false,
                 () -> false,

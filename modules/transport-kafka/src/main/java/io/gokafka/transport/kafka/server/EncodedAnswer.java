@@ -42,7 +42,9 @@ record EncodedAnswer(ByteBuffer bytes, List<Insert> inserts) {
         if (bytes.hasRemaining()) {
             throw new IllegalStateException(bytes.remaining() + " bytes less than its size: " + body.getClass());
         }
-        return new EncodedAnswer(bytes.flip(), splitter.inserts);
+        bytes.flip();
+        OldVersion old = pending.oldVersion();
+        return new EncodedAnswer(old == null ? bytes : old.convertResponse(bytes), splitter.inserts);
     }
 
     /** Writes to a buffer, and notes where slices belong. */

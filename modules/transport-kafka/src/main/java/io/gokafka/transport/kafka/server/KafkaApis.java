@@ -69,4 +69,13 @@ public final class KafkaApis {
     public List<Api<?>> all() {
         return List.copyOf(byKey.values());
     }
+
+    /** The oldest version that clients may send. A version below {@link Api#oldest} is converted for the API. */
+    public static short oldestServed(Api<?> api) {
+        short oldest = api.oldest();
+        while (OldVersion.find(api.key(), oldest - 1).isPresent()) {
+            oldest--;
+        }
+        return oldest;
+    }
 }

@@ -31,11 +31,14 @@ public final class KafkaTransport implements Transport {
     private final ServerSettings settings;
     private final List<Acceptor> acceptors;
     private final Connections connections;
+    private final UnservedClients unserved;
     private final boolean hasOwnAddress;
 
     private final Thread sweeper;
 
-    private KafkaTransport(ServerSettings settings, List<Acceptor> acceptors, Connections connections) {
+    private KafkaTransport(
+            ServerSettings settings, List<Acceptor> acceptors, Connections connections, UnservedClients unserved) {
+        this.unserved = unserved;
         this.settings = settings;
         this.acceptors = acceptors;
         this.connections = connections;
@@ -56,11 +59,13 @@ public final class KafkaTransport implements Transport {
                 new RequestMemory(settings.maxInFlightBytes(), System::nanoTime),
                 new RequestMemory(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS, System::nanoTime),
                 new StrangersLog(System::nanoTime, BETWEEN_LINES),
+                new UnservedClients(System::nanoTime),
                 new WrongProtocolReply(broker, settings.grpc(), System::nanoTime),
                 System::nanoTime);
         Connections connections = new Connections(
                 FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits, security);
-        KafkaTransport transport = new KafkaTransport(settings, bind(settings, security), connections);
+        KafkaTransport transport =
+                new KafkaTransport(settings, bind(settings, security), connections, limits.unserved());
         transport.acceptors.forEach(acceptor -> acceptor.start(connections));
         transport.sweeper.start();
         return transport;
@@ -151,6 +156,11 @@ public final class KafkaTransport implements Transport {
         Listener first = acceptors.getFirst().listener();
         boolean isNamed = connection.endpoint().contains(".");
         return isNamed || !hasOwnAddress ? connection.endpoint() : first.endpoint();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return unserved.warnings();
     }
 
     @Override

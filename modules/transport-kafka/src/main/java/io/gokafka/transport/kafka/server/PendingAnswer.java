@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that was handed to its API, and what is needed to send its answer.
@@ -12,6 +13,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * @param correlationId the client's number for it
  * @param headerVersion of the answer's header
  * @param version of the answer
+ * @param oldVersion what the encoded answer is converted to, if the client speaks a version that the codec lacks
  * @param isSent whether the client waits for it
  * @param isLongPoll whether it is given up when the client has gone
  * @param isLast whether, once the answer is there, the connection ends behind it
@@ -23,6 +25,7 @@ record PendingAnswer(
         int correlationId,
         short headerVersion,
         short version,
+        @Nullable OldVersion oldVersion,
         boolean isSent,
         boolean isLongPoll,
         BooleanSupplier isLast,

@@ -145,6 +145,14 @@ class KafkaRequestFuzzTest {
     private static <Q extends ApiMessage> Optional<ApiMessage> answer(Api<Q> api, ByteBuffer bytes) throws Exception {
         short version = bytes.getShort(Short.BYTES);
         var _ = Decoder.header(api, version, bytes);
+        Optional<OldVersion> old = OldVersion.find(api.key(), version);
+        return old.isEmpty()
+                ? answer(api, version, bytes)
+                : answer(api, (short) old.get().servedAs(), old.get().convertRequest(bytes));
+    }
+
+    private static <Q extends ApiMessage> Optional<ApiMessage> answer(Api<Q> api, short version, ByteBuffer bytes)
+            throws Exception {
         if (version < api.oldest() || version > api.newest()) {
             return Optional.empty();
         }

@@ -1,0 +1,74 @@
+package io.gokafka.transport.kafka.server;
+
+import io.gokafka.transport.kafka.api.Api;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest clients that have asked for a version that is not served. The protocol has no error for such a request, and some clients hide
+ * the closed connection from their application. So the operator is told.
+ *
+ * <p>Safe for use by several threads.
+ */
+final class UnservedClients {
+    static final int MAX_CLIENTS = 10;
+    static final Duration RETENTION = Duration.ofHours(1);
+
+    private static final int MAX_ID_LENGTH = 100;
+
+    private record Client(String id, String host) {}
+
+    private record Refusal(Api<?> api, short version, long nanos) {}
+
+    private final LongSupplier nanos;
+    private final SequencedMap<Client, Refusal> latest = new LinkedHashMap<>();
+    private @Nullable Refusal lastEvicted;
+
+    /** @param nanos as {@link System#nanoTime} */
+    UnservedClients(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** @param remote the client's host and port. The port is ignored, because each retry has a new connection */
+    synchronized void add(String clientId, String remote, Api<?> api, short version) {
+        String id = clientId.length() > MAX_ID_LENGTH ? clientId.substring(0, MAX_ID_LENGTH) + "..." : clientId;
+        int colon = remote.lastIndexOf(':');
+        String host = colon < 0 ? remote : remote.substring(0, colon);
+        latest.putLast(new Client(id, host), new Refusal(api, version, nanos.getAsLong()));
+        if (latest.size() > MAX_CLIENTS) {
+            lastEvicted = latest.pollFirstEntry().getValue();
+        }
+    }
+
+    /** One warning for each client, in an order that retries do not change. */
+    synchronized List<String> warnings() {
+        latest.values().removeIf(this::isExpired);
+        List<String> warnings = new ArrayList<>();
+        latest.forEach((client, refusal) -> warnings.add(warning(client, refusal.api(), refusal.version())));
+        warnings.sort(null);
+        if (lastEvicted != null && !isExpired(lastEvicted)) {
+            warnings.add("More Kafka clients have asked for versions that are not served. Only the latest "
+                    + MAX_CLIENTS + " clients are named.");
+        }
+        return warnings;
+    }
+
+    private boolean isExpired(Refusal refusal) {
+        return nanos.getAsLong() - refusal.nanos() >= RETENTION.toNanos();
+    }
+
+    private static String warning(Client client, Api<?> api, short version) {
+        return "The Kafka client '" + client.id() + "' at " + client.host()
+                + " was disconnected within the last hour for "
+                + api.key().name + " version " + version + ". Versions " + KafkaApis.oldestServed(api) + " to "
+                + api.newest() + " are served. "
+                + (version > api.newest()
+                        ? "Set an older Kafka version in the client's configuration, or upgrade gokafka."
+                        : "Upgrade the client, or set Kafka version 2.1 or newer in its configuration.");
+    }
+}
