@@ -29,7 +29,7 @@ final class ServedApis {
         all.addAll(GroupApis.all(requests, topics));
         all.addAll(ShareApis.all(requests, topics, settings.maxFetchBytes()));
         all.addAll(TransactionApis.all(requests));
-        all.addAll(SecurityApis.all(requests));
+        all.addAll(SecurityApis.all(requests, context.security().mode()));
         all.addAll(AbsentApis.all());
         return KafkaApis.of(all, requests);
     }

@@ -56,6 +56,7 @@ class ListenerTest {
         assertEquals(Errors.NONE.code(), answer.errorCode());
         assertEquals(18, answer.apiKeys().find(ApiKeys.FETCH.id).maxVersion());
         assertEquals(4, answer.apiKeys().find(ApiKeys.FETCH.id).minVersion());
+        assertEquals(1, answer.apiKeys().find(ApiKeys.OFFSET_COMMIT.id).minVersion());
         assertEquals(null, answer.apiKeys().find(ApiKeys.PUSH_TELEMETRY.id));
     }
 
@@ -282,5 +283,24 @@ class ListenerTest {
     private static CompletableFuture<Fetch.Result> read(byte[] bytes, AtomicInteger open) {
         return CompletableFuture.completedFuture(new Fetch.Result(List.of(new Fetch.PartitionResult(
                 KafkaWorld.TOPIC, 0, Optional.empty(), 5, 0, new CountedSlice(ByteBuffer.wrap(bytes), open)))));
+    }
+
+    @Test
+    void aScramUserIsRefusedWithTheTrueReasonWhileSecurityIsOff() {
+        var user = new AlterUserScramCredentialsRequestData.ScramCredentialUpsertion()
+                .setName("ann")
+                .setMechanism((byte) 1)
+                .setIterations(4096)
+                .setSalt(new byte[16])
+                .setSaltedPassword(new byte[32]);
+        try (KafkaWorld refusing = new KafkaWorld(Map.of());
+                RawClient admin = refusing.connect()) {
+            admin.send(RawClient.frame(
+                    (short) 0, 1, new AlterUserScramCredentialsRequestData().setUpsertions(List.of(user))));
+            var answer = admin.receive(
+                    1, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, (short) 0, new AlterUserScramCredentialsResponseData());
+            assertEquals(
+                    Errors.SECURITY_DISABLED.code(), answer.results().getFirst().errorCode());
+        }
     }
 }

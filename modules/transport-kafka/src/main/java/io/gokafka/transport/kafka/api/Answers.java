@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.api;
 
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,18 @@ import java.util.stream.Stream;
 
 /** Many answers of the broker become one response. What is given to these methods must not block. */
 public final class Answers {
+    /** Less than the 30 s after which most clients give a request up. */
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+
     private Answers() {}
+
+    /**
+     * How long a request with this {@code timeout_ms} waits for its outcome. Clients send 0 or less when they need not wait for other brokers.
+     * Here no change is made before its commit, so such a request waits too: a timeout would be reported for each change that succeeds.
+     */
+    public static Duration timeout(int millis) {
+        return millis > 0 ? Duration.ofMillis(millis) : DEFAULT_TIMEOUT;
+    }
 
     /** What came of a request, good or bad, as a part of a response. */
     public static <R, T> CompletableFuture<T> map(
@@ -43,9 +55,9 @@ public final class Answers {
         }
     }
 
-    /** Waits no longer than a client wants to: then the outcome is a time-out. The work itself goes on, as in Kafka. */
+    /** Waits no longer than the {@link #timeout}: then the outcome is a time-out. The work itself goes on, as in Kafka. */
     public static <R> CompletableFuture<R> within(CompletableFuture<R> answer, int millis) {
-        return answer.orTimeout(Math.max(0, millis), TimeUnit.MILLISECONDS);
+        return answer.orTimeout(timeout(millis).toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -34,7 +34,7 @@ final class DeleteRecordsApi extends AbstractApi<DeleteRecordsRequestData> {
 
     @Override
     public CompletableFuture<DeleteRecordsResponseData> answer(DeleteRecordsRequestData request, Call call) {
-        Duration timeout = Duration.ofMillis(Math.max(1, request.timeoutMs()));
+        Duration timeout = Answers.timeout(request.timeoutMs());
         List<CompletableFuture<DeleteRecordsTopicResult>> topics = request.topics().stream()
                 .map(topic -> delete(topic, timeout, call))
                 .toList();

@@ -6,10 +6,10 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
+import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
 import io.gokafka.transport.kafka.api.Uuids;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +105,7 @@ final class ProduceApi extends AbstractApi<ProduceRequestData> {
                     partition.index(),
                     acks(request),
                     batch,
-                    Duration.ofMillis(Math.max(1, request.timeoutMs())),
+                    Answers.timeout(request.timeoutMs()),
                     ProducedBatch.transaction(batch, request.transactionalId(), call.version()));
             return requests.submit(produce, call.context());
         } catch (RefusedBatchException e) {

@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.security;
 
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.SecurityMode;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
@@ -17,9 +18,9 @@ public final class SecurityApis {
     private SecurityApis() {}
 
     /** All of them. */
-    public static List<Api<?>> all(Requests requests) {
+    public static List<Api<?>> all(Requests requests, SecurityMode mode) {
         AclApis acls = new AclApis(requests);
-        UserApis users = new UserApis(requests);
+        UserApis users = new UserApis(requests, mode);
         QuotaApis quotas = new QuotaApis(requests);
         return List.of(
                 new Served<SaslHandshakeRequestData>(

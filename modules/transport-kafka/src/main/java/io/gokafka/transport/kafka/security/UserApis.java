@@ -7,6 +7,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.security.SecurityMode;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -32,7 +33,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** DescribeUserScramCredentials and AlterUserScramCredentials (KIP-554). Each user succeeds or fails alone. */
-record UserApis(Requests requests) {
+record UserApis(Requests requests, SecurityMode mode) {
     /** By Kafka's numbers, which begin with 1. */
     private static final List<ScramMechanism> MECHANISMS = List.of(ScramMechanism.SHA_256, ScramMechanism.SHA_512);
 
@@ -114,12 +115,15 @@ record UserApis(Requests requests) {
         } catch (IllegalArgumentException e) {
             return failed(Errors.UNACCEPTABLE_CREDENTIAL, e.getMessage());
         } catch (RequestException e) {
-            return failed(
-                    e.code() == ErrorCode.INVALID_REQUEST
-                            ? Errors.UNACCEPTABLE_CREDENTIAL
-                            : KafkaErrors.admin(e.code()),
-                    e.getMessage());
+            return failed(error(e.code()), e.getMessage());
         }
+    }
+
+    private Errors error(ErrorCode code) {
+        if (code == ErrorCode.UNSUPPORTED && mode == SecurityMode.OFF) {
+            return Errors.SECURITY_DISABLED;
+        }
+        return code == ErrorCode.INVALID_REQUEST ? Errors.UNACCEPTABLE_CREDENTIAL : KafkaErrors.admin(code);
     }
 
     private static ScramCredential credential(ScramCredentialUpsertion sent) {

@@ -125,7 +125,7 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
                 forgotten,
                 Duration.ofMillis(Math.max(0, request.maxWaitMs())),
                 Math.clamp(request.maxBytes(), 0, maxBytes),
-                request.isRenewAck() ? 0 : Math.max(0, request.maxRecords()),
+                request.isRenewAck() || request.maxBytes() <= 0 ? 0 : Math.max(0, request.maxRecords()),
                 MODES.get(request.shareAcquireMode()));
     }
 
@@ -135,7 +135,7 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
                         ShareLeaders.isElsewhere(each.failure()) || ShareLeaders.isElsewhere(each.acknowledgeFailure()))
                 .map(ShareFetch.PartitionResult::partition)
                 .toList();
-        int delay = isInVain(fetch, result) ? (int) Math.min(fetch.maxWait().toMillis(), FAILURE_DELAY_MILLIS) : 0;
+        int delay = (int) Math.min(fetch.maxWait().toMillis(), delayMillis(fetch, result));
         return ShareLeaders.of(elsewhere, requests, topics, call)
                 .thenCompose(leaders -> delayed(ShareFetchAnswer.of(result, leaders), delay));
     }
@@ -149,13 +149,25 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
         return delayed(response, isMendedByNewSession ? 0 : Math.min(request.maxWaitMs(), REFUSAL_DELAY_MILLIS));
     }
 
+    /** A fetch of 0 bytes gets no records, as in Kafka. Without a delay, its client would repeat that fetch in a busy loop. */
+    private static int delayMillis(ShareFetch fetch, ShareFetch.Result result) {
+        if (fetch.maxBytes() == 0 && fetch.sessionEpoch() != ShareFetch.CLOSE && acknowledgesNothing(fetch)) {
+            return REFUSAL_DELAY_MILLIS;
+        }
+        return isInVain(fetch, result) ? FAILURE_DELAY_MILLIS : 0;
+    }
+
     /** Whether an answer has failures, and nothing that the client waits for: no records, no other leader, no outcome of acknowledgements. */
     private static boolean isInVain(ShareFetch fetch, ShareFetch.Result result) {
         return result.partitions().stream().anyMatch(each -> each.failure().isPresent())
                 && result.partitions().stream()
                         .allMatch(each -> each.acquired().isEmpty() && !ShareLeaders.isElsewhere(each.failure()))
-                && fetch.partitions().stream()
-                        .allMatch(each -> each.acknowledgements().isEmpty());
+                && acknowledgesNothing(fetch);
+    }
+
+    private static boolean acknowledgesNothing(ShareFetch fetch) {
+        return fetch.partitions().stream()
+                .allMatch(each -> each.acknowledgements().isEmpty());
     }
 
     private static CompletableFuture<ShareFetchResponseData> delayed(ShareFetchResponseData response, int millis) {

@@ -10,13 +10,16 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Uuids;
 import io.gokafka.transport.kafka.api.Wire;
 import io.gokafka.transport.kafka.api.World;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -102,6 +105,25 @@ class TopicChangesTest {
         assertEquals(
                 Errors.REQUEST_TIMED_OUT.code(),
                 answer.responses().find("orders").errorCode());
+    }
+
+    @Test
+    void aRequestWithATimeoutOf0WaitsForItsOutcome() {
+        var topic = new DeleteRecordsRequestData.DeleteRecordsTopic()
+                .setName("orders")
+                .setPartitions(List.of(new DeleteRecordsRequestData.DeleteRecordsPartition().setOffset(17)));
+        Wire.call(
+                new DeleteRecordsApi(broker),
+                new DeleteRecordsRequestData().setTopics(List.of(topic)).setTimeoutMs(0),
+                2);
+        assertEquals(Duration.ofSeconds(20), broker.only(DeleteRecords.class).timeout());
+
+        CompletableFuture<String> commit = new CompletableFuture<>();
+        assertEquals(
+                "done",
+                Answers.within(commit, 0)
+                        .completeOnTimeout("done", 5, TimeUnit.MILLISECONDS)
+                        .join());
     }
 
     @Test

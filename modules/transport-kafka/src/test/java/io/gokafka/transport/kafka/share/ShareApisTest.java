@@ -180,4 +180,12 @@ final class ShareApisTest {
                         .map(ShareErrors::ofFetch)
                         .collect(Collectors.toSet()));
     }
+
+    @Test
+    void aFetchOfNoBytesAcquiresNothingButAcknowledges() {
+        ShareFetch none = asked(fetch((byte) 1).setMaxBytes(0));
+        assertEquals(0, none.maxRecords());
+        assertEquals(1, none.partitions().getFirst().acknowledgements().size());
+        assertEquals(500, asked(fetch((byte) 1).setMaxBytes(1)).maxRecords());
+    }
 }
