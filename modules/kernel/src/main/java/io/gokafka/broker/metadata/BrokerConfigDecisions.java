@@ -13,6 +13,7 @@ import io.gokafka.broker.dynamic.DynamicSetting;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.TopicSetting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,11 @@ public final class BrokerConfigDecisions {
                     "the value of '" + setting.name() + "' may have at most " + MAX_VALUE + " characters");
         }
         if (change.operation() == AlterTopicConfig.Operation.SET) {
-            return setting.stored(ConfigDecisions.value(change));
+            String stored = setting.stored(ConfigDecisions.value(change));
+            if (setting.name().equals("message.max.bytes")) {
+                TopicSetting.checkBatchLimit(setting.name(), ConfigDecisions.value(change));
+            }
+            return stored;
         }
         if (setting.type() != DescribeConfig.Type.LIST) {
             throw ConfigDecisions.noList(setting.name());

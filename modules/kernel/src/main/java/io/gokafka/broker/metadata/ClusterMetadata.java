@@ -277,13 +277,31 @@ public final class ClusterMetadata implements AutoCloseable {
 
     /** See {@link TopicDecisions#create}. */
     public CompletableFuture<TopicCreated> createTopic(CreateTopic request) {
-        return decide(state -> Pins.add(state, request, create(state, request)));
+        return decide(state -> {
+            Decision<TopicCreated> created = create(state, request);
+            ConfigDecisions.checkNewValues(
+                    Map.of(), request.configs(), state.view().brokerConfigs(), retention);
+            return Pins.add(state, request, created);
+        });
+    }
+
+    /** Checks a topic as {@link #createCopy} does, and creates nothing. */
+    public CompletableFuture<Boolean> checkCopy(CreateTopic request) {
+        return decide(state -> {
+            var _ = create(state, request);
+            return Decision.unchanged(true);
+        });
     }
 
     private Decision<TopicCreated> create(ClusterState state, CreateTopic request) {
         Decision<TopicCreated> created = TopicDecisions.create(state, request, consensus.reachable(), defaults, false);
         TieringRules.checkChange(Map.of(), request.configs(), hasObjectStore);
         return created;
+    }
+
+    /** The replication factor of a topic that names none, while this broker leads the metadata. */
+    public int defaultReplicationFactor() {
+        return defaults.replicationFactor();
     }
 
     /** Lets topics switch tiered storage on while this broker leads the metadata. For a broker that has an object store. */

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 /** What changes of a topic's settings come to: all of them, or none. Pure. */
 final class ConfigDecisions {
     private static final int DEAD_LETTER_BYTES = 1000;
+    private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
 
     private ConfigDecisions() {}
 
@@ -54,6 +55,7 @@ final class ConfigDecisions {
         }
         check(configs, state.view());
         TieringRules.checkChange(topic.configs(), configs, hasStore);
+        checkNewValues(topic.configs(), configs, state.view().brokerConfigs(), usual);
         Stream.concat(configs.keySet().stream(), topic.configs().keySet().stream())
                 .filter(name -> TopicSetting.isFollowedByLinks(name)
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
@@ -61,6 +63,25 @@ final class ConfigDecisions {
         List<ClusterRecord> records = DelayRules.configure(topic, configs, state.level(), usual, now);
         boolean unchanged = request.validateOnly() || configs.equals(topic.configs());
         return decision(unchanged ? List.of() : records, new AlterTopicConfig.Result());
+    }
+
+    /**
+     * Refuses well-formed values that a client sets and that would not hold. A topic may have such values from an earlier version, a link or a
+     * backup, and those values block no other change.
+     *
+     * @param usual the retention of a topic that sets none, by this broker's configuration
+     */
+    static void checkNewValues(
+            Map<String, String> before,
+            Map<String, String> after,
+            BrokerConfigs defaults,
+            TopicConfig.Retention usual) {
+        String batchLimit = after.get(MAX_MESSAGE_BYTES);
+        if (batchLimit != null && !batchLimit.equals(before.get(MAX_MESSAGE_BYTES))) {
+            TopicSetting.checkBatchLimit(MAX_MESSAGE_BYTES, batchLimit);
+        }
+        TieringRules.checkInherited(
+                defaults.under(before, Optional.empty()), defaults.under(after, Optional.empty()), usual);
     }
 
     /** Refuses the settings of a topic that are wrong, or that a broker of the cluster may not know. */

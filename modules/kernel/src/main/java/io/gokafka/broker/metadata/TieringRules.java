@@ -6,8 +6,10 @@ import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.topic.TopicConfig;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** Refuses settings of tiered storage that would not work, or would delete records by surprise. Pure; errors are {@link RequestException}. */
 public final class TieringRules {
@@ -35,6 +37,38 @@ public final class TieringRules {
                     + Tiering.DELETE_ON_DISABLE + "=true to delete them, or keep them and stop the uploads by "
                     + Tiering.COPY_DISABLE + "=true");
         }
+    }
+
+    /** Refuses a change that puts a local retention above an inherited retention. Both maps include the cluster's defaults. */
+    static void checkInherited(Map<String, String> before, Map<String, String> after, TopicConfig.Retention usual) {
+        checkInherited(before, after, "retention.ms", usual.maxAgeMillis(), TopicConfig.Retention::maxAgeMillis);
+        checkInherited(before, after, "retention.bytes", usual.maxBytes(), TopicConfig.Retention::maxBytes);
+    }
+
+    private static void checkInherited(
+            Map<String, String> before,
+            Map<String, String> after,
+            String name,
+            long usual,
+            ToLongFunction<TopicConfig.Retention> limit) {
+        Optional<String> problem = inheritedProblem(after, name, usual, limit);
+        if (problem.isPresent() && !problem.equals(inheritedProblem(before, name, usual, limit))) {
+            throw invalid(problem.get() + ". The topic inherits '" + name + "' from the brokers");
+        }
+    }
+
+    private static Optional<String> inheritedProblem(
+            Map<String, String> configs, String name, long usual, ToLongFunction<TopicConfig.Retention> limit) {
+        if (!Tiering.isOnIn(configs)) {
+            return Optional.empty();
+        }
+        Map<String, String> all = new HashMap<>(configs);
+        all.putIfAbsent(name, Long.toString(usual));
+        TopicConfig config = DynamicSettings.USUAL_TOPIC.with(all);
+        return config.cleanup().deletes()
+                ? localProblem(
+                        all, name, limit.applyAsLong(config.tiering().local()), limit.applyAsLong(config.retention()))
+                : Optional.empty();
     }
 
     /** The settings of tiered storage among a topic's settings. */

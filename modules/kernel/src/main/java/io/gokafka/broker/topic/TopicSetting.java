@@ -108,6 +108,20 @@ public record TopicSetting(
         };
     }
 
+    /**
+     * Refuses a new limit of batches that brokers could not honour. Stored and copied values may be higher, and count as the largest batch.
+     *
+     * @param name the setting of a topic or of brokers, for the message
+     * @param value a well-formed size
+     * @throws RequestException {@code INVALID_CONFIG}
+     */
+    public static void checkBatchLimit(String name, String value) {
+        if (!TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, value)) {
+            throw TopicConfig.invalid("setting '" + name + "' is " + value.strip()
+                    + ", but brokers take no batch above 32 MiB: set " + TopicSettings.LARGEST_BATCH + " or less");
+        }
+    }
+
     /** A topic's own settings as clients are told them: {@code max.message.bytes} is at most the limit that holds, as clients size their batches by it. */
     public static Map<String, String> limited(Map<String, String> configs) {
         String set = configs.get(MAX_MESSAGE_BYTES);

@@ -54,6 +54,10 @@ final class ConfigDecisionsTest {
         return state.view().topic("t").orElseThrow().configs();
     }
 
+    private void given(ClusterRecord record) {
+        Records.replay(state, List.of(ClusterRecordCodec.encode(record)));
+    }
+
     private RequestException refusal(Change... changes) {
         return assertThrows(RequestException.class, () -> decide(false, changes));
     }
@@ -157,5 +161,38 @@ final class ConfigDecisionsTest {
                 .records()
                 .isEmpty());
         assertTrue(decide(false, set("retention.ms", "5000")).records().isEmpty());
+    }
+
+    @Test
+    void aBatchLimitThatWouldNotHoldIsRefusedUnlessTheTopicHasThatLimitAlready() {
+        given(new ClusterRecord.LevelRaised(FeatureLevel.TIERING));
+        assertTrue(refusal(set("max.message.bytes", "52428800"))
+                .failure()
+                .message()
+                .endsWith("set 33554432 or less"));
+        assertEquals("32MiB", after(false, set("max.message.bytes", "32MiB")).get("max.message.bytes"));
+
+        given(new ClusterRecord.TopicConfigured(uuid(1), Map.of("max.message.bytes", "52428800")));
+        assertEquals(
+                2,
+                after(true, set("max.message.bytes", "52428800"), set("retention.ms", "9"))
+                        .size());
+    }
+
+    @Test
+    void aLocalRetentionAboveTheInheritedRetentionIsRefusedButBlocksNoOtherChange() {
+        given(new ClusterRecord.LevelRaised(FeatureLevel.TIERING));
+        given(new ClusterRecord.BrokerConfigured(Optional.empty(), Map.of("log.retention.bytes", "5000000")));
+        given(new ClusterRecord.TopicConfigured(
+                uuid(1), Map.of("remote.storage.enable", "true", "local.retention.ms", "31536000000")));
+
+        assertEquals(3, after(false, set("segment.ms", "9000")).size());
+        assertTrue(refusal(set("local.retention.ms", "-1")).failure().message().contains("inherits 'retention.ms'"));
+        assertTrue(refusal(set("local.retention.bytes", "5000001"))
+                .failure()
+                .message()
+                .contains("which is 5000000"));
+        assertEquals(4, after(false, set("retention.ms", "-1")).size());
+        assertEquals(ErrorCode.INVALID_CONFIG, refusal(delete("retention.ms")).code());
     }
 }

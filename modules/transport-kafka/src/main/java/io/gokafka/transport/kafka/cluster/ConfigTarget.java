@@ -61,7 +61,7 @@ record ConfigTarget(byte type, String name) {
         }
         CompletableFuture<?> altered = type == ConfigValues.GROUP
                 ? requests.submit(new AlterGroupConfig(name, changes, replace, validateOnly), call.context())
-                : TuningSettings.alter(requests, new AlterTopicConfig(name, changes, replace, validateOnly), call);
+                : requests.submit(new AlterTopicConfig(name, changes, replace, validateOnly), call.context());
         return altered.thenRun(() -> {});
     }
 

@@ -69,7 +69,7 @@ final class CreateTopicsApi extends AbstractApi<CreateTopicsRequestData> {
             CreatableTopic topic, NewTopics newTopics, CreateTopicsRequestData request, Call call) {
         boolean validateOnly = request.validateOnly();
         CompletableFuture<CreateTopic.Result> created = Answers.within(
-                Answers.attempt(() -> TuningSettings.create(requests, newTopics.read(topic, validateOnly), call)),
+                Answers.attempt(() -> requests.submit(newTopics.read(topic, validateOnly), call.context())),
                 request.timeoutMs());
         CompletableFuture<CreatableTopicResult> result =
                 Answers.map(created, done -> result(done.topic()), failure -> failed(topic.name(), failure));

@@ -257,7 +257,6 @@ class ConfigApisTest {
                 .toList();
     }
 
-    /** As a cluster does that has brokers of an earlier version. */
     private void refuse(String name) {
         broker.with(AlterTopicConfig.class, request -> {
             if (request.changes().stream().anyMatch(change -> change.name().equals(name))) {
@@ -268,27 +267,16 @@ class ConfigApisTest {
     }
 
     @Test
-    void settingThatOnlyTunesKafkaIsLeftOutWhereTheClusterDoesNotKeepItYet() {
-        refuse("flush.ms");
+    void aChangeWithARefusedSettingIsRefusedAsAWhole() {
+        refuse("local.retention.ms");
         IncrementalAlterConfigsRequestData.AlterConfigsResource orders = incremental(TOPIC, "orders");
-        orders.configs().add(change("cleanup.policy", 0, "compact"));
-        orders.configs().add(change("flush.ms", 0, "1000"));
-        orders.configs().add(change("segment.bytes", 0, "2147483647"));
-
-        assertEquals(List.of(Errors.NONE), alter(orders));
-        assertEquals(
-                List.of(set("cleanup.policy", "compact"), set("segment.bytes", "1073741824")),
-                broker.all(AlterTopicConfig.class).getLast().changes());
-    }
-
-    @Test
-    void settingThatWouldBreakAPromiseIsNotLeftOut() {
-        refuse("remote.storage.enable");
-        IncrementalAlterConfigsRequestData.AlterConfigsResource orders = incremental(TOPIC, "orders");
-        orders.configs().add(change("remote.storage.enable", 0, "true"));
-        orders.configs().add(change("flush.ms", 0, "1000"));
+        orders.configs().add(change("local.retention.ms", 0, "31536000000"));
+        orders.configs().add(change("retention.ms", 0, "2000"));
 
         assertEquals(List.of(Errors.INVALID_CONFIG), alter(orders));
+        assertEquals(
+                List.of(set("local.retention.ms", "31536000000"), set("retention.ms", "2000")),
+                broker.only(AlterTopicConfig.class).changes());
     }
 
     @Test

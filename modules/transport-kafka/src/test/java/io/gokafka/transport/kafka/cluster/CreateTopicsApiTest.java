@@ -14,7 +14,6 @@ import io.gokafka.transport.kafka.api.Uuids;
 import io.gokafka.transport.kafka.api.Wire;
 import io.gokafka.transport.kafka.api.World;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
@@ -131,9 +130,8 @@ class CreateTopicsApiTest {
                 ask(request(topic), 7).find("orders").errorCode());
     }
 
-    /** MirrorMaker 2 would go on, and its first record create the topic with the broker's defaults: not compacted. */
     @Test
-    void topicIsCreatedWithoutWhatOnlyTunesKafkaWhereTheClusterDoesNotKeepThatYet() {
+    void aTopicWithARefusedSettingIsNotCreatedWithoutThatSetting() {
         broker.with(CreateTopic.class, request -> {
             if (request.configs().containsKey("flush.ms")) {
                 throw new RequestException(ErrorCode.INVALID_CONFIG, "flush.ms is not kept");
@@ -144,10 +142,10 @@ class CreateTopicsApiTest {
         topic.configs().add(new CreatableTopicConfig().setName("cleanup.policy").setValue("compact"));
         topic.configs().add(new CreatableTopicConfig().setName("flush.ms").setValue("1000"));
 
-        assertEquals(Errors.NONE.code(), ask(request(topic), 7).find("orders").errorCode());
         assertEquals(
-                Map.of("cleanup.policy", "compact"),
-                broker.all(CreateTopic.class).getLast().configs());
+                Errors.INVALID_CONFIG.code(),
+                ask(request(topic), 7).find("orders").errorCode());
+        assertEquals(2, broker.only(CreateTopic.class).configs().size());
     }
 
     @Test

@@ -101,7 +101,6 @@ class GroupConfigApisTest {
                 Errors.INVALID_REQUEST.code(), describe(ConfigValues.GROUP, "").errorCode());
     }
 
-    /** Unlike one of a topic, which may be left out: see {@link TuningSettings}. */
     @Test
     void aSettingThatGroupsDoNotHaveIsRefused() {
         broker.failing(AlterGroupConfig.class, ErrorCode.INVALID_CONFIG);

@@ -85,7 +85,7 @@ public record RestoreChecks(ClusterCaller cluster, PortableStates states, Archiv
                                 + " --as NAME");
             }
             CreateTopic trial = plan.creation(topic, cluster.image(), archives.hasOwn(), true);
-            var _ = cluster.committed(cluster.kernel().metadata().createTopic(trial));
+            var _ = cluster.committed(cluster.kernel().metadata().checkCopy(trial));
             long bytes = RestorePlan.diskBytes(topic, trial.configs(), clock.millis());
             size = new Size(size.once() + bytes, size.replicated() + bytes * trial.replicationFactor());
         }
