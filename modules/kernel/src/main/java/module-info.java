@@ -163,6 +163,7 @@ module io.gokafka.kernel {
             io.gokafka.feature.transaction;
     exports io.gokafka.broker.text to
             io.gokafka.broker,
+            io.gokafka.cli,
             io.gokafka.coordinator,
             io.gokafka.feature.backups,
             io.gokafka.feature.contract,

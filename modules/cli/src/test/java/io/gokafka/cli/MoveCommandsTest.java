@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterReplicationFactor;
+import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ListReassignments;
@@ -136,5 +137,29 @@ class MoveCommandsTest {
         Shell.Result described = run(0, "topics describe orders");
         assertTrue(described.out().contains("Replication factor:  1 to 3 (uneven)\n"), described.out());
         assertTrue(described.err().contains("topics alter orders --replication-factor N"), described.err());
+    }
+
+    @Test
+    void twoReplicasGetAWarningWithTheRemedy() {
+        cluster.withDeadBroker(NODE2).answering(CreateTopic.class, _ -> {
+            List<BrokerId> both = List.of(NODE1, NODE2);
+            Metadata.Topic pair = new Metadata.Topic(
+                    "pair",
+                    new UUID(1, 1),
+                    2,
+                    Map.of(),
+                    List.of(new Metadata.Partition(0, Optional.of(NODE1), 1, both, both)));
+            cluster.withTopic(pair);
+            return new CreateTopic.Result(pair);
+        });
+        assertTrue(run(0, "topics create pair --replication-factor 2")
+                .err()
+                .endsWith("Add a third broker, and then run 'gokafka topics alter pair --replication-factor 3'.\n"));
+
+        cluster.withDeadBroker(new BrokerId("node3"));
+        assertTrue(run(0, "topics alter orders --replication-factor 2")
+                .err()
+                .endsWith("restarts. Run 'gokafka topics alter orders --replication-factor 3'.\n"));
+        assertEquals("", run(0, "topics alter orders --replication-factor 3").err());
     }
 }

@@ -424,4 +424,21 @@ final class BackupRequestsTest {
 
         assertTrue(problem.contains("all brokers must share the store"), problem);
     }
+
+    @Test
+    void aRestoreWithTwoReplicasNamesTheRemedy() throws IOException {
+        LinkedBrokers cluster = new LinkedBrokers(folder.resolve("three"), 3, Map.of("object-store", store()));
+        clusters.add(cluster);
+        cluster.retry(new CreateTopic(TOPIC, 1, 2, Map.of(), false));
+        put(cluster, "a", "1");
+
+        restore(cluster, beside(backUp(cluster).id()));
+
+        String note = cluster.retry(new DescribeBackups())
+                .restore()
+                .orElseThrow()
+                .notes()
+                .getFirst();
+        assertTrue(note.endsWith("Run 'gokafka topics alter before --replication-factor 3'."), note);
+    }
 }

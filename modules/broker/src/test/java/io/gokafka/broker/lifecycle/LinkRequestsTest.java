@@ -78,6 +78,10 @@ final class LinkRequestsTest {
             CheckLink.Result plan = cluster.ask(new CheckLink(cluster.contact, LinkScope.ofTopics("*")));
             assertEquals(2, plan.topics().getFirst().offsets());
             assertContains("remote.copy.lag=5", plan.notes());
+            LinkScope pairs = new LinkScope(List.of(TOPIC), List.of(), List.of(), false, false, 2, false, false);
+            assertContains(
+                    "'gokafka topics alter orders --replication-factor 3'",
+                    cluster.ask(new CheckLink(cluster.contact, pairs)).notes());
             assertContains("exist here already: own", cluster.refusal(create(cluster, "*")));
             assertContains("no topic can match", cluster.refusal(create(cluster, "^orders$")));
             cluster.ask(create(cluster, "ord*"));

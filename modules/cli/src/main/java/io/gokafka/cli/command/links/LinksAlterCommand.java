@@ -5,6 +5,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.SourceContact;
+import io.gokafka.broker.text.TwoReplicas;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.command.shared.Invocation;
@@ -47,6 +48,13 @@ public final class LinksAlterCommand implements Command {
                     ? Optional.of(link.scope(client.links().describe(name).scope()))
                     : Optional.empty();
             client.links().alter(new AlterLink(name, source, scope, limit));
+            if (scope.filter(now -> now.replicationFactor() == 2).isPresent()) {
+                invocation
+                        .err()
+                        .println("warning: new copies get two replicas. " + TwoReplicas.RISK
+                                + " With three brokers or more, run 'gokafka links alter " + name
+                                + " --replication-factor 3'.");
+            }
         }
         return LinkViews.changed(output, invocation, "altered", name);
     }

@@ -74,6 +74,9 @@ public final class TopicsAlterCommand extends ClientCommand {
                         changes.isEmpty() && partitions == null
                                 ? ""
                                 : "; the rest is changed, the replication factor is not");
+                if (wanted == 2) {
+                    TwoReplicasWarning.print(invocation, client, name, wanted);
+                }
             }
             if (waits) {
                 MoveWait.untilEnded(

@@ -84,6 +84,10 @@ public final class TopicsCreateCommand extends ClientCommand {
                             : "; " + missing + " of them have no leader yet: they are still being made, or brokers are"
                                     + " missing; see 'gokafka topics describe " + name + "'");
             output.showLine(invocation.out(), text, json -> TopicViews.json(json, topic));
+            if (topic.partitions().stream()
+                    .anyMatch(partition -> partition.replicas().size() == 2)) {
+                TwoReplicasWarning.print(invocation, client, name, topic.replicationFactor());
+            }
         }
         return ExitCode.OK;
     }

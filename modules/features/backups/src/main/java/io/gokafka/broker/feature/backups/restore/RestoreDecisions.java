@@ -10,12 +10,15 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterRecord.RestoreSet;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.text.TwoReplicas;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The changes of the metadata that begin and end a restore. Pure. A refusal is a {@link RequestException}. */
 public final class RestoreDecisions {
@@ -60,7 +63,26 @@ public final class RestoreDecisions {
                 new RestoreSet(
                         request,
                         DescribeBackups.Stage.DONE,
-                        notes.stream().limit(MAX_NOTES).map(Printable::message).toList()));
+                        Stream.concat(twoReplicas(image, Set.copyOf(whole)).stream(), notes.stream())
+                                .limit(MAX_NOTES)
+                                .map(Printable::message)
+                                .toList()));
+    }
+
+    private static Optional<String> twoReplicas(ClusterImage image, Set<UUID> restored) {
+        List<ClusterImage.Topic> pairs = image.topics().values().stream()
+                .filter(topic ->
+                        restored.contains(topic.id()) && topic.replicas(0).size() == 2)
+                .toList();
+        return pairs.stream()
+                .min(Comparator.comparing(ClusterImage.Topic::name))
+                .map(first -> "Topic " + first.name() + " has two replicas. "
+                        + TwoReplicas.advice(
+                                first.name(), first.placements().getFirst().factor(), RestorePlan.brokers(image))
+                        + (pairs.size() == 1
+                                ? ""
+                                : " In all, " + pairs.size()
+                                        + " restored topics have two replicas: see 'gokafka topics list'."));
     }
 
     /** See {@link CancelRestore}. */

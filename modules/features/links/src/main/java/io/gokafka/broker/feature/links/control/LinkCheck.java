@@ -20,6 +20,7 @@ import io.gokafka.broker.metadata.ClusterRecord.LinkSet;
 import io.gokafka.broker.metadata.LinkSource;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.text.TwoReplicas;
 import io.gokafka.broker.transfer.AclRules;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportTerms;
@@ -84,6 +85,7 @@ final class LinkCheck {
                 .toList();
         List<String> names = topics.stream().map(SourceTopics.Topic::name).toList();
         checkRoom(names);
+        checkReplicas(names);
         checkSettings(names);
         List<CheckLink.Topic> sized = measure(topics, clusterId);
         refused.forEach(
@@ -154,6 +156,18 @@ final class LinkCheck {
         if (scope.replicationFactor() > image.brokers().size()) {
             obstacles.add("Replication factor " + scope.replicationFactor() + " needs as many brokers, and there are "
                     + image.brokers().size() + ".");
+        }
+    }
+
+    private void checkReplicas(List<String> names) {
+        long brokers =
+                image.brokers().stream().filter(broker -> !broker.draining()).count();
+        int asked = scope.replicationFactor();
+        int factor = asked > 0 ? asked : kernel.metadata().defaultReplicationFactor();
+        if (asked == 2 || (asked == 0 && Math.min(factor, brokers) == 2)) {
+            notes.add("Each copy gets two replicas. "
+                    + TwoReplicas.advice(names.size() == 1 ? names.getFirst() : "NAME", factor, brokers)
+                    + (factor == 2 ? " For new copies, give the link --replication-factor 3." : ""));
         }
     }
 

@@ -7,6 +7,7 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.text.RecoveryAdvice;
+import io.gokafka.broker.text.TwoReplicas;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +37,7 @@ final class Attention {
         attention.brokers();
         attention.racks();
         attention.moves();
+        attention.twoReplicas();
         return attention.found;
     }
 
@@ -124,6 +126,28 @@ final class Attention {
                 each -> each.state().replicas().size() < uneven.getOrDefault(each.topic(), 0),
                 "with a lower replication factor than others of the same topic",
                 "Make the topic even by 'gokafka topics alter NAME --replication-factor N'.");
+    }
+
+    /** A partition that is being moved is left out: a move of a single replica has two for a while. */
+    private void twoReplicas() {
+        Set<String> moving = readings.moves().stream()
+                .map(move -> move.topic() + "-" + move.partition())
+                .collect(Collectors.toSet());
+        Predicate<PartitionFigures> hasTwo =
+                each -> each.state().replicas().size() == 2 && !moving.contains(each.name());
+        Set<String> topics =
+                partitions.stream().filter(hasTwo).map(PartitionFigures::topic).collect(Collectors.toSet());
+        long brokers = readings.cluster().brokers().stream()
+                .filter(broker -> !broker.leaving())
+                .count();
+        readings.cluster().topics().stream()
+                .filter(topic -> topics.contains(topic.name()))
+                .min(Comparator.comparingInt(Metadata.Topic::replicationFactor)
+                        .thenComparing(topic -> TopicNames.isInternal(topic.name())))
+                .ifPresent(first -> partitions(
+                        hasTwo,
+                        "with two replicas" + (topics.size() > 1 ? ", in " + topics.size() + " topics" : ""),
+                        TwoReplicas.advice(first.name(), first.replicationFactor(), brokers)));
     }
 
     private void partitions(Predicate<PartitionFigures> affected, String what, String advice) {

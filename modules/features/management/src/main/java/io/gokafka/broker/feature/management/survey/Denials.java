@@ -20,6 +20,9 @@ public record Denials(Rights rights, RequestContext client) {
     /** A word that has the form of {@link PartitionFigures#name}. */
     private static final Pattern PARTITION = Pattern.compile("(?<![\\w.-])([\\w.-]+)-\\d+");
 
+    /** The topic in an advised command. */
+    private static final Pattern ALTERED_TOPIC = Pattern.compile("(?<=gokafka topics alter )([\\w.-]+)");
+
     /** Whether a rule denies describing a topic. */
     public boolean hidesTopic(String topic) {
         return rights.isDenied(client, Right.topic(Operation.DESCRIBE, topic));
@@ -74,11 +77,14 @@ public record Denials(Rights rights, RequestContext client) {
 
     private List<String> hide(List<String> sentences, Survey survey) {
         return sentences.stream()
-                .map(sentence -> PARTITION
-                        .matcher(sentence)
-                        .replaceAll(name -> survey.topics().containsKey(name.group(1)) && hidesTopic(name.group(1))
-                                ? "(hidden)"
-                                : name.group()))
+                .map(sentence -> hide(hide(sentence, ALTERED_TOPIC, survey), PARTITION, survey))
                 .toList();
+    }
+
+    private String hide(String sentence, Pattern topic, Survey survey) {
+        return topic.matcher(sentence)
+                .replaceAll(name -> survey.topics().containsKey(name.group(1)) && hidesTopic(name.group(1))
+                        ? "(hidden)"
+                        : name.group());
     }
 }

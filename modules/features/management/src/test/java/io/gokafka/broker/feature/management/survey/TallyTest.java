@@ -18,6 +18,7 @@ import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.text.TwoReplicas;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -92,14 +93,30 @@ class TallyTest {
     }
 
     @Test
-    void brokerThatIsDownNeedsAttention() {
+    void twoReplicasNeedAttentionUnlessThePartitionIsBeingMoved() {
+        Map<BrokerId, DescribeUsage.Result> usage = Map.of(A, usage(1, 1), B, usage(1, 1));
+        String warning = "1 partition with two replicas: %s. " + TwoReplicas.RISK
+                + " Add a third broker, and then run 'gokafka topics alter %s --replication-factor 3'.";
+        assertEquals(
+                List.of(warning.formatted("orders-0", "orders")),
+                first(usage).status().attention());
+        assertEquals(
+                List.of(warning.formatted("(hidden)", "(hidden)")),
+                denied(ResourceType.TOPIC, "orders").status(first(usage)).attention());
+
+        List<Reassignment> moves = List.of(new Reassignment("orders", 0, List.of(A, B), List.of(B), List.of(A)));
         assertEquals(
                 List.of(),
-                first(Map.of(A, usage(1, 1), B, usage(1, 1))).status().attention());
+                Tally.of(readings(1000, moves, usage), Map.of(), Survey.NONE)
+                        .status()
+                        .attention());
+    }
 
+    @Test
+    void brokerThatIsDownNeedsAttention() {
         List<String> attention = first(Map.of(A, usage(1, 1))).status().attention();
         assertTrue(attention.getFirst().startsWith("Broker b is down"), attention::toString);
-        assertTrue(attention.getLast().startsWith("1 partition with a missing replica: orders-0"), attention::toString);
+        assertTrue(attention.get(1).startsWith("1 partition with a missing replica: orders-0"), attention::toString);
     }
 
     private static Denials denied(ResourceType type, String name) {
@@ -123,10 +140,8 @@ class TallyTest {
         Denials orders = denied(ResourceType.TOPIC, "orders");
         assertEquals(Map.of(), orders.filter(survey).topics());
         assertEquals(List.of(0L), lags(orders.filter(survey)));
-        assertTrue(orders.status(survey)
-                .attention()
-                .getLast()
-                .startsWith("1 partition with a missing replica: (hidden). "));
+        assertTrue(
+                orders.status(survey).attention().get(1).startsWith("1 partition with a missing replica: (hidden). "));
         List<Reassignment> moves = List.of(new Reassignment("orders", 0, List.of(A, B), List.of(B), List.of(A)));
         Survey moving = Tally.of(readings(3000, moves, Map.of(A, usage(3, 110))), Map.of(), survey);
         assertEquals(
