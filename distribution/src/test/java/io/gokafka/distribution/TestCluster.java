@@ -52,7 +52,12 @@ public final class TestCluster implements AutoCloseable {
         for (int i = 0; i < 3; i++) {
             cluster.add();
         }
-        cluster.startAll();
+        try {
+            cluster.startAll();
+        } catch (IOException | RuntimeException | AssertionError e) {
+            cluster.close(); // the caller has no cluster to close
+            throw e;
+        }
         return cluster;
     }
 

@@ -13,7 +13,6 @@ import io.gokafka.broker.dynamic.DynamicSetting;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.topic.TopicSetting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,11 +75,7 @@ public final class BrokerConfigDecisions {
                     "the value of '" + setting.name() + "' may have at most " + MAX_VALUE + " characters");
         }
         if (change.operation() == AlterTopicConfig.Operation.SET) {
-            String stored = setting.stored(ConfigDecisions.value(change));
-            if (setting.name().equals("message.max.bytes")) {
-                TopicSetting.checkBatchLimit(setting.name(), ConfigDecisions.value(change));
-            }
-            return stored;
+            return setting.stored(ConfigDecisions.value(change));
         }
         if (setting.type() != DescribeConfig.Type.LIST) {
             throw ConfigDecisions.noList(setting.name());

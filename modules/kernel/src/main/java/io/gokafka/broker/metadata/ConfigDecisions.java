@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 /** What changes of a topic's settings come to: all of them, or none. Pure. */
 final class ConfigDecisions {
     private static final int DEAD_LETTER_BYTES = 1000;
-    private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
 
     private ConfigDecisions() {}
 
@@ -76,10 +75,7 @@ final class ConfigDecisions {
             Map<String, String> after,
             BrokerConfigs defaults,
             TopicConfig.Retention usual) {
-        String batchLimit = after.get(MAX_MESSAGE_BYTES);
-        if (batchLimit != null && !batchLimit.equals(before.get(MAX_MESSAGE_BYTES))) {
-            TopicSetting.checkBatchLimit(MAX_MESSAGE_BYTES, batchLimit);
-        }
+
         TieringRules.checkInherited(
                 defaults.under(before, Optional.empty()), defaults.under(after, Optional.empty()), usual);
     }

@@ -77,7 +77,8 @@ final class BatchRules {
             throw new RequestException(
                     ErrorCode.RECORD_TOO_LARGE,
                     "batch has " + batch.sizeInBytes() + " bytes: at most " + config.maxBatchBytes()
-                            + " are allowed here (max-record-bytes, or the topic's max.message.bytes)");
+                            + " are allowed here (max-record-bytes, or the topic's max.message.bytes)"
+                            + "; no setting allows more than 32 MiB");
         }
         if (!batch.crcMatches()) {
             throw new RequestException(

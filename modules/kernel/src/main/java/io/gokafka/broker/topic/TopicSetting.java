@@ -91,13 +91,13 @@ public record TopicSetting(
 
     /**
      * Its value as it is told where it was set for a topic: as it was set, so that tools find what they have written, but in the form that
-     * Apache Kafka gives to values of its type, and without units. A {@code max.message.bytes} above the largest batch is told as the limit that holds.
+     * Apache Kafka gives to values of its type, and without units.
      *
      * @param set the value in the topic's settings
      * @param config all settings of the topic
      */
     public String told(String set, TopicConfig config) {
-        String plain = limited(name, set).strip();
+        String plain = set.strip();
         return switch (type) {
             case INT, LONG ->
                 NUMBER.matcher(plain).matches() ? Long.toString(Long.parseLong(plain)) : text.apply(config);
@@ -108,35 +108,15 @@ public record TopicSetting(
         };
     }
 
-    /**
-     * Refuses a new limit of batches that brokers could not honour. Stored and copied values may be higher, and count as the largest batch.
-     *
-     * @param name the setting of a topic or of brokers, for the message
-     * @param value a well-formed size
-     * @throws RequestException {@code INVALID_CONFIG}
-     */
-    public static void checkBatchLimit(String name, String value) {
-        if (!TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, value)) {
-            throw TopicConfig.invalid("setting '" + name + "' is " + value.strip()
-                    + ", but brokers take no batch above 32 MiB: set " + TopicSettings.LARGEST_BATCH + " or less");
-        }
-    }
-
-    /** A topic's own settings as clients are told them: {@code max.message.bytes} is at most the limit that holds, as clients size their batches by it. */
+    /** A topic's own settings in the metadata of gokafka's own clients: {@code max.message.bytes} is at most the limit that holds, as clients size their batches by it. */
     public static Map<String, String> limited(Map<String, String> configs) {
         String set = configs.get(MAX_MESSAGE_BYTES);
         if (set == null || TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, set)) {
             return configs;
         }
         Map<String, String> told = new HashMap<>(configs);
-        told.put(MAX_MESSAGE_BYTES, limited(MAX_MESSAGE_BYTES, set));
+        told.put(MAX_MESSAGE_BYTES, Long.toString(TopicSettings.LARGEST_BATCH));
         return told;
-    }
-
-    private static String limited(String name, String set) {
-        return name.equals(MAX_MESSAGE_BYTES) && !TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, set)
-                ? Long.toString(TopicSettings.LARGEST_BATCH)
-                : set;
     }
 
     /** Whether a link keeps a setting of its copies equal to the source's. The settings about replicas belong to this cluster. */

@@ -82,7 +82,7 @@ final class TopicSettings {
                             DescribeConfig.Type.INT,
                             0,
                             Integer.MAX_VALUE,
-                            "The largest record batch that is taken, in bytes; a new value above 33554432 is refused.")
+                            "The largest record batch that is taken, in bytes; a value above 33554432 counts as 33554432.")
                     .of(
                             TopicConfig::maxBatchBytes,
                             (config, bytes) ->

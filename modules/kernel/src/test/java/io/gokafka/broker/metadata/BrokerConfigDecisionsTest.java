@@ -65,7 +65,6 @@ final class BrokerConfigDecisionsTest {
     void wrongNamesAndLimitsAreRefused() {
         assertEquals(ErrorCode.INVALID_REQUEST, refusal("retention.ms", "1"));
         assertEquals(ErrorCode.INVALID_CONFIG, refusal("max.connections.per.ip", "0"));
-        assertEquals(ErrorCode.INVALID_CONFIG, refusal("message.max.bytes", "52428800"));
         for (String overrides : List.of("5", "localhost:5", "10.0.0.1:-1", "10.0.0.1:1,")) {
             assertEquals(ErrorCode.INVALID_CONFIG, refusal("max.connections.per.ip.overrides", overrides), overrides);
         }

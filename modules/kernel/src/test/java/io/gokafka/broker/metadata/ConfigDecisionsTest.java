@@ -164,19 +164,10 @@ final class ConfigDecisionsTest {
     }
 
     @Test
-    void aBatchLimitThatWouldNotHoldIsRefusedUnlessTheTopicHasThatLimitAlready() {
+    void aBatchLimitAboveTheLargestBatchIsKeptAsInKafka() {
         given(new ClusterRecord.LevelRaised(FeatureLevel.TIERING));
-        assertTrue(refusal(set("max.message.bytes", "52428800"))
-                .failure()
-                .message()
-                .endsWith("set 33554432 or less"));
-        assertEquals("32MiB", after(false, set("max.message.bytes", "32MiB")).get("max.message.bytes"));
-
-        given(new ClusterRecord.TopicConfigured(uuid(1), Map.of("max.message.bytes", "52428800")));
         assertEquals(
-                2,
-                after(true, set("max.message.bytes", "52428800"), set("retention.ms", "9"))
-                        .size());
+                "52428800", after(false, set("max.message.bytes", "52428800")).get("max.message.bytes"));
     }
 
     @Test
