@@ -64,7 +64,7 @@ final class GroupHandlersTest {
     }
 
     private List<String> listed() {
-        return Await.result(world.send(new ListGroups())).groups().stream()
+        return Await.result(world.sendAsBroker(new ListGroups())).groups().stream()
                 .map(ListGroups.Group::name)
                 .toList();
     }
