@@ -81,8 +81,8 @@ class ListingsIT {
                     while (!isOver.get()) {
                         try {
                             results.add(listing.get().collect(Collectors.toSet()));
-                        } catch (KafkaException _) {
-                            // An error is a true answer.
+                        } catch (KafkaException | IllegalArgumentException _) {
+                            // Kafka's listTransactions throws IllegalArgumentException when a broker disconnects.
                         }
                     }
                     return results;
