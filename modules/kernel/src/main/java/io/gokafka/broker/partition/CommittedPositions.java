@@ -16,7 +16,7 @@ import java.util.Optional;
 final class CommittedPositions {
     private final CommittedMark<Long> logStart = new CommittedMark<>(0L, Math::max);
     private final CommittedMark<CompactionMark> compaction =
-            new CommittedMark<>(CompactionHistory.NONE.mark(), CompactionMark::after);
+            new CommittedMark<>(CompactionHistory.NONE.mark(), (earlier, next) -> next.after(earlier));
     private final CommittedMark<TierList> tier = new CommittedMark<>(TierList.NONE, TierList::later);
     private final CommittedMark<Long> localStartIndex = new CommittedMark<>(0L, Math::max);
     private final StableOffset stable = new StableOffset();

@@ -69,7 +69,8 @@ final class PartitionState {
     }
 
     /** What the log says of its copying; null when no link has written to the log. */
-    @Nullable CopyHistory copy() {
+    @Nullable
+    CopyHistory copy() {
         return copy;
     }
 
@@ -84,7 +85,8 @@ final class PartitionState {
             transactions.onAppend(batch);
         }
         if (copy == null || copy.isPromoted() || isInOpenTransaction(batch)) {
-            producers.onAppend(batch, clock.millis());
+            // A replay may come before other brokers have corrected a clock that is behind.
+            producers.onAppend(batch, Math.max(clock.millis(), batch.maxTimestamp()));
         } else {
             producers.forget(batch.producerId());
         }

@@ -75,6 +75,11 @@ record ProducerEntry(short epoch, long lastTimestamp, long lastSeen, List<Append
         return new ProducerEntry(marker.producerEpoch(), before.lastTimestamp, now, batches, end);
     }
 
+    /** This entry, last seen at a time or earlier. */
+    ProducerEntry seenBy(long time) {
+        return lastSeen <= time ? this : new ProducerEntry(epoch, lastTimestamp, time, recent, lastEnd);
+    }
+
     /** This entry with another transaction end. */
     ProducerEntry with(End end) {
         return new ProducerEntry(epoch, lastTimestamp, lastSeen, recent, end);

@@ -110,6 +110,11 @@ final class ProducerTable {
         sizeChanged();
     }
 
+    /** Corrects the times that a clock or a timestamp from the future has left. One such time would keep all later producers from expiring. */
+    synchronized void seenBy(long now) {
+        producers.replaceAll((_, producer) -> producer.seenBy(now));
+    }
+
     /** Forgets the producers that were last seen before a time. */
     synchronized void forgetSilentSince(long time) {
         forget(producer -> producer.lastSeen() < time, Integer.MAX_VALUE, 0);

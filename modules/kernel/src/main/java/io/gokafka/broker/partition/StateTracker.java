@@ -12,6 +12,7 @@ import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.SnapshotStore;
+import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.compaction.CompactionHistory;
 import io.gokafka.broker.partition.SnapshotSaver.Image;
 import io.gokafka.broker.tier.TierList;
@@ -289,6 +290,9 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     /** Forgets producers that have been silent for long, and keeps a crash from bringing many of them back. */
     synchronized void forgetSilent(long now, Duration silence) {
+        if (now != BrokerClock.UNKNOWN) {
+            producers().seenBy(Math.max(now, clock.millis()));
+        }
         producers().forgetSilentSince(now - silence.toMillis());
         countTables();
         if (schedule.isOutdatedBy(state.producers())) {

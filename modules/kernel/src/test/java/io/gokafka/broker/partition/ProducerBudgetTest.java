@@ -88,6 +88,15 @@ final class ProducerBudgetTest {
     }
 
     @Test
+    void aTimeFromTheFutureKeepsNoProducerFromExpiring() {
+        StateTracker tracker = replay(logOf(3, i -> i == 0 ? NOW + 365 * DAY : NOW));
+        tracker.forgetSilent(NOW, Duration.ofDays(1));
+        assertEquals(3, tracker.producers().size());
+        tracker.forgetSilent(NOW + 2 * DAY, Duration.ofDays(1));
+        assertEquals(0, tracker.producers().size());
+    }
+
+    @Test
     void oldTimestampsCostNoProducerWhileThereIsRoom() {
         assertEquals(
                 500,

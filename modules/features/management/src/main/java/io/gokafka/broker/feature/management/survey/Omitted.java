@@ -12,7 +12,7 @@ public record Omitted(Map<BrokerId, Integer> byBroker) {
 
     static <T> Omitted of(Map<BrokerId, T> answers, ToIntFunction<T> count) {
         return new Omitted(answers.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> count.applyAsInt(each.getValue()))));
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> count.applyAsInt(each.getValue()))));
     }
 
     /** The omitted groups of one coordinator. */
