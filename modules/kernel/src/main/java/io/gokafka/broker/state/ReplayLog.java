@@ -11,6 +11,7 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,12 +25,22 @@ public final class ReplayLog {
     private static final System.Logger LOG = System.getLogger(ReplayLog.class.getName());
     private static final int READ_BYTES = 1 << 20;
     private static final long SNAPSHOT_AFTER_BYTES = 8L << 20;
+    /** A quiet log would take years to reach those bytes, and would add a segment in each week. */
+    private static final long SNAPSHOT_AFTER_MILLIS = Duration.ofDays(1).toMillis();
+
+    private static final long NO_TIME = Long.MIN_VALUE;
+
     /** Entries kept behind a snapshot, so that a replica which is a little behind need not be sent it. */
     private static final long ENTRIES_KEPT = 1000;
 
     private final Replica replica;
     private long bytesSinceSnapshot;
     private long snapshotIndex;
+
+    /** The timestamp of the last batch before the snapshot, or else of the first replayed batch. */
+    private long snapshotTime = NO_TIME;
+
+    private long replayedTime = NO_TIME;
 
     /** The log of a replica. */
     public ReplayLog(Replica replica) {
@@ -47,6 +58,7 @@ public final class ReplayLog {
     void snapshotTaken(long index) {
         snapshotIndex = index;
         bytesSinceSnapshot = 0;
+        snapshotTime = replayedTime;
     }
 
     /** Proposes what was decided on the state as of a term. */
@@ -82,6 +94,8 @@ public final class ReplayLog {
         for (RecordBatch batch : entries.batches()) {
             if (!batch.isControl()) {
                 batch.records().forEach(target);
+                replayedTime = batch.maxTimestamp();
+                snapshotTime = snapshotTime == NO_TIME ? replayedTime : snapshotTime;
             }
             index += batch.entries();
         }
@@ -92,7 +106,12 @@ public final class ReplayLog {
     }
 
     boolean isSnapshotDue(long appliedIndex) {
-        return bytesSinceSnapshot >= SNAPSHOT_AFTER_BYTES && appliedIndex > snapshotIndex;
+        return (bytesSinceSnapshot >= SNAPSHOT_AFTER_BYTES || isSnapshotOld()) && appliedIndex > snapshotIndex;
+    }
+
+    /** A wrong clock only causes an early snapshot. */
+    private boolean isSnapshotOld() {
+        return Math.abs(replayedTime - snapshotTime) >= SNAPSHOT_AFTER_MILLIS;
     }
 
     /** A group that refuses it, as it does when it is closed or has just been given another, does no harm: it is tried again. */
@@ -102,8 +121,10 @@ public final class ReplayLog {
         }
         try {
             var _ = replica.saveSnapshot(appliedIndex, image); // a replica that has failed needs none
+            // A replica that lacks entries from before an old snapshot is not just a little behind.
+            long firstKept = Math.max(appliedIndex - ENTRIES_KEPT, isSnapshotOld() ? snapshotIndex : 0);
             snapshotTaken(appliedIndex);
-            replica.dropPrefix(Math.max(1, appliedIndex - ENTRIES_KEPT));
+            replica.dropPrefix(Math.max(1, firstKept));
         } catch (ConsensusException e) {
             LOG.log(Level.INFO, "no snapshot of {0} at index {1}: {2}", name(), appliedIndex, e.getMessage());
         }

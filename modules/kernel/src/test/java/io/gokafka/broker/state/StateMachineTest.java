@@ -18,6 +18,8 @@ import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ final class StateMachineTest {
 
     private final MemoryDisk disk = new MemoryDisk();
     private Replica replica = Replica.create(LOG, disk.open().open(LOG, LogConfig.DEFAULT));
+    private volatile Instant now = Instant.parse("2025-01-01T00:00:00Z");
     private final AtomicLong told = new AtomicLong();
     private StateMachine<CountingState> machine = machine();
     private FakeGroup group = group();
@@ -43,7 +46,7 @@ final class StateMachineTest {
         StateMachine<CountingState> made = StateMachine.start(
                 new CountingState(),
                 new ReplayLog(replica),
-                InstantSource.system(),
+                () -> now,
                 "test-state",
                 (state, index) -> told.set(index));
         replica.addListener(made);
@@ -270,6 +273,26 @@ final class StateMachineTest {
         add("b").join();
         restart();
         assertEquals(Map.of("a", 2, "b", 2), counts());
+    }
+
+    @Test
+    void quietLogIsCutWhenItsSnapshotIsADayOld() {
+        add("a").join();
+        now = now.plus(Duration.ofHours(23));
+        add("a").join();
+        assertEquals(Map.of("a", 2), counts());
+        assertEquals(Optional.empty(), replica.snapshot());
+
+        for (int day = 0; day < 10; day++) {
+            now = now.plus(Duration.ofDays(1));
+            add("a").join();
+        }
+
+        assertEquals(Map.of("a", 12), counts());
+        assertEquals(13, replica.snapshot().orElseThrow().index());
+        assertEquals(12, replica.log().bounds().firstIndex());
+        restart();
+        assertEquals(Map.of("a", 12), counts());
     }
 
     @Test
