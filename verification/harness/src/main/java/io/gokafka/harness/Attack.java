@@ -28,6 +28,7 @@ import io.gokafka.harness.workload.Run;
 import io.gokafka.harness.workload.WorkloadPlan;
 import io.gokafka.harness.workload.WorkloadSettings;
 import io.gokafka.harness.workload.Workloads;
+import io.gokafka.harness.year.Gauges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,8 +72,8 @@ final class Attack {
         this.options = options;
         this.setup = setup;
         this.seed = seed;
-        Schedule schedule = options.isPipeline()
-                ? new Schedule(List.of()) // each round draws its own
+        Schedule schedule = options.isPipeline() || options.isYear()
+                ? new Schedule(List.of()) // these runs choose their own faults
                 : Schedule.of(seed, options.duration, faults);
         Path folder = options.directory.toAbsolutePath().resolve("seed-" + seed);
         this.evidence = new Evidence(seed, schedule, faults, history, folder, options.keep);
@@ -82,6 +83,9 @@ final class Attack {
     Result run() throws IOException, InterruptedException {
         Folders.setAside(evidence.folder());
         Environment environment = Environment.of(options);
+        if (options.isYear()) {
+            return age(environment);
+        }
         try (Watchdog _ = Watchdog.of("seed " + seed, options.duration.plus(PATIENCE), evidence::writeUnended);
                 Network network = environment.network()) {
             progress.accept("attack: seed " + seed + ", faults for " + options.duration.toSeconds() + " s, "
@@ -116,6 +120,20 @@ final class Attack {
                             : attack(world, createTopics(cluster), librdkafka(environment));
                 }
             }
+        }
+    }
+
+    private Result age(Environment environment) throws IOException {
+        TieredStore objects = new TieredStore(evidence.folder());
+        Layout layout = environment.ageing(evidence.folder(), objects.create());
+        Credentials.plain();
+        try (Watchdog _ = Watchdog.of("seed " + seed, PATIENCE.multipliedBy(options.months), evidence::writeUnended);
+                Network network = environment.network();
+                Cluster cluster = new Cluster(layout, network, PATIENCE)) {
+            progress.accept(
+                    "attack: seed " + seed + ", " + options.months + " months, " + network.name() + environment.why());
+            cluster.begin(setup.brokers());
+            return new YearRun(options, evidence, cluster, new Gauges(layout, objects.real()), progress).run();
         }
     }
 

@@ -34,6 +34,18 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
             "group-initial-rebalance-delay=500ms",
             "group-session-timeout=10s"); // members die all the time, and a run is short
 
+    /** Work that goes by the steady clock is made frequent, as only the wall clock runs fast. Backups are swept 14 times in their retention. */
+    private static final List<String> OF_A_YEAR = List.of(
+            "retention-check-interval=500ms",
+            "compaction-check-interval=500ms",
+            "backup-interval=1d",
+            "backup-retention=1s",
+            "offsets-topic-partitions=3",
+            "transactions-topic-partitions=3",
+            "share-topic-partitions=1",
+            "auto-create-topics=false",
+            "group-initial-rebalance-delay=0ms");
+
     private static final String IN_ROCKSDB = "storage=rocksdb";
 
     /** @throws IllegalArgumentException when the machine has not what the options ask for */
@@ -111,6 +123,31 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
                         .toList(),
                 variables,
                 number -> inRocksDb.test(number) ? rocksDb : files);
+    }
+
+    /**
+     * Brokers for {@link YearRun}, with the heap of a container of 256 MiB. Segments, retentions and expirations have their defaults.
+     *
+     * @throws IllegalArgumentException when the clocks cannot be set
+     */
+    Layout ageing(Path folder, List<String> further) {
+        Path library = clock.orElseThrow(
+                () -> new IllegalArgumentException("--workload year needs Linux and a C compiler: install gcc"));
+        Map<String, String> variables = new HashMap<>(Clocks.variables(library, "{clock}"));
+        variables.put("GOKAFKA_HEAP", "96m");
+        variables.put(
+                "GOKAFKA_JVM_OPTS",
+                "-XX:-UsePerfData -XX:TieredStopAtLevel=1 -XX:+StartAttachListener"
+                        + " -XX:MarkSweepDeadRatio=0" // a full collection leaves no garbage
+                        + " -Dgokafka.test.cleanup-grace-seconds=2");
+        return new Layout(
+                root.resolve("distribution/target/gokafka"),
+                folder,
+                Stream.of(OF_A_YEAR, List.of("consensus=" + consensus), further)
+                        .flatMap(List::stream)
+                        .toList(),
+                variables,
+                _ -> new NodeStorage("file", List.of("storage.file.journal=1MiB"), false));
     }
 
     private NodeStorage onFaultyDisk(String plugin, String... settings) {

@@ -100,7 +100,8 @@ public final class Main {
                     + options.duration.toSeconds() + "s --faults " + options.faults + " "
                     + setup(options, broken.getFirst()).flags()
                     + " --workload " + options.workload + " --rate " + options.rate + " --storage " + options.storage
-                    + (options.tiering ? " --tiering" : "") + " --consensus " + options.consensus + " --network "
+                    + (options.isYear() ? " --months " + options.months : "") + (options.tiering ? " --tiering" : "")
+                    + " --consensus " + options.consensus + " --network "
                     + options.network
                     + " --writable-within " + options.writableWithin.toSeconds() + "s --equal-within "
                     + options.equalWithin.toSeconds() + "s");

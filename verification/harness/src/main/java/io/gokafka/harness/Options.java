@@ -4,6 +4,7 @@ import com.beust.jcommander.IStringConverter;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParameterException;
 import io.gokafka.api.config.Quantities;
+import io.gokafka.harness.year.MonthlyFigures;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,8 @@ final class Options {
     }
 
     @Parameter(names = "--seed", description = "decides workloads and faults; by default drawn, and printed")
-    @Nullable Long seed;
+    @Nullable
+    Long seed;
 
     @Parameter(names = "--seeds", description = "how many runs, with this and the following seeds")
     int seeds = 1;
@@ -38,8 +40,11 @@ final class Options {
     @Parameter(
             names = "--workload",
             description =
-                    "who uses the cluster: clients (producers, consumers, groups), pipeline (Kafka Connect and Kafka Streams) or queues (the workers of a share group)")
+                    "who uses the cluster: clients (producers, consumers, groups), pipeline (Kafka Connect and Kafka Streams), queues (the workers of a share group) or year (clients that leave state behind, under a fast clock)")
     String workload = "clients";
+
+    @Parameter(names = "--months", description = "how many months --workload year simulates, 3 to 120")
+    int months = 12;
 
     @Parameter(
             names = "--writable-within",
@@ -58,18 +63,20 @@ final class Options {
     @Parameter(
             names = "--brokers",
             description = "how many brokers the cluster begins with, 1 to 5; by default the seed chooses 3 or 5")
-    @Nullable Integer brokers;
+    @Nullable
+    Integer brokers;
 
     @Parameter(
             names = "--processors",
             description =
                     "how many processors each broker believes it has, 0 for the machine's; by default the seed chooses 0 or 16")
-    @Nullable Integer processors;
+    @Nullable
+    Integer processors;
 
     @Parameter(
             names = "--rate",
             description =
-                    "records a second that the Java producers together send, and librdkafka half as many; of a pipeline, words")
+                    "records a second that the Java producers together send, and librdkafka half as many; of a pipeline, words; of a year, new producers in a week")
     int rate = 500;
 
     @Parameter(
@@ -137,12 +144,22 @@ final class Options {
         require(rate >= 1 && rate <= 100_000, "--rate must be 1 to 100000, not " + rate);
         require(duration.compareTo(Duration.ofSeconds(1)) >= 0, "--duration must be 1s or more");
         require(
-                workload.equals("clients") || isPipeline() || isQueues(),
-                "--workload must be clients, pipeline or queues, not '" + workload + "'");
+                workload.equals("clients") || isPipeline() || isQueues() || isYear(),
+                "--workload must be clients, pipeline, queues or year, not '" + workload + "'");
         require(!isPipeline() || (!dryRun && gaps == 0), "--dry-run and --gaps go with --workload clients only");
         require(!isQueues() || gaps == 0, "--gaps goes with --workload clients only");
         require(!tls || (!isPipeline() && gaps == 0), "--tls goes with neither --workload pipeline nor --gaps");
         require(!tiering || (workload.equals("clients") && gaps == 0), "--tiering goes with --workload clients only");
+        require(months >= MonthlyFigures.MIN_MONTHS && months <= 120, "--months must be 3 to 120, not " + months);
+        require(
+                !isYear()
+                        || (!tls
+                                && !dryRun
+                                && gaps == 0
+                                && faults.equals("all")
+                                && storage.equals("file")
+                                && (processors == null || processors == 0)),
+                "--workload year goes with none of --tls, --dry-run, --gaps, --faults, --storage and --processors");
         var _ = storage();
         require(
                 network.equals("auto") || network.equals("namespaces") || network.equals("proxy"),
@@ -151,6 +168,10 @@ final class Options {
 
     boolean isPipeline() {
         return workload.equals("pipeline");
+    }
+
+    boolean isYear() {
+        return workload.equals("year");
     }
 
     boolean isQueues() {

@@ -19,10 +19,17 @@ public final class Cluster implements AutoCloseable {
 
     private final Layout layout;
     private final Network network;
+    private final Duration startTimeout;
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
     public Cluster(Layout layout, Network network) {
+        this(layout, network, PATIENCE);
+    }
+
+    /** With another time than {@link #PATIENCE} for the start of a broker. */
+    public Cluster(Layout layout, Network network, Duration startTimeout) {
+        this.startTimeout = startTimeout;
         this.layout = layout;
         this.network = network;
     }
@@ -77,7 +84,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void awaitReady(Node node) {
-        Await.until(node.id() + " is ready, see " + node.log(), PATIENCE, () -> node.isReady() || node.hasEnded());
+        Await.until(node.id() + " is ready, see " + node.log(), startTimeout, () -> node.isReady() || node.hasEnded());
         if (node.hasEnded()) {
             throw new IllegalStateException(node.id() + " has ended, see " + node.log());
         }

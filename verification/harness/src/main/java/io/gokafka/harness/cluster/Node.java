@@ -1,11 +1,14 @@
 package io.gokafka.harness.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gokafka.api.HostPort;
 import io.gokafka.harness.Await;
 import io.gokafka.harness.Shell;
 import io.gokafka.harness.net.Network;
 import io.gokafka.harness.net.Network.Place;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -277,6 +281,23 @@ public final class Node {
     /** Whether its wall clock is right. */
     public synchronized boolean isClockRight() {
         return clockOffSeconds == 0;
+    }
+
+    /** The id of its last process. The broker must have been started. */
+    public synchronized long pid() {
+        return Objects.requireNonNull(process).pid();
+    }
+
+    /** Its page of metrics, with the partitions. For a broker without TLS. */
+    public String metrics() throws IOException {
+        var connection = URI.create("http://" + place.http().advertised() + "/metrics?partitions=true")
+                .toURL()
+                .openConnection();
+        connection.setConnectTimeout((int) Cluster.PATIENCE.toMillis());
+        connection.setReadTimeout((int) Cluster.PATIENCE.toMillis());
+        try (InputStream page = connection.getInputStream()) {
+            return new String(page.readAllBytes(), UTF_8);
+        }
     }
 
     /** Whether it says that it is ready. */

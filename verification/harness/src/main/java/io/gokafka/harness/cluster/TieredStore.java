@@ -34,7 +34,8 @@ public record TieredStore(Path directory) {
     /** A file with the batches of a range of offsets. */
     public record Stored(Path file, long from, long end) {}
 
-    private Path real() {
+    /** The folder behind the link. */
+    public Path real() {
         return directory.resolve("store");
     }
 

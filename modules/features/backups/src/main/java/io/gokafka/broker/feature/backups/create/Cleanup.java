@@ -23,8 +23,9 @@ import java.util.UUID;
 final class Cleanup {
     private static final System.Logger LOG = System.getLogger(Cleanup.class.getName());
 
-    /** Longer than the writing of a point can take. */
-    private static final Duration GRACE = Duration.ofMinutes(15);
+    /** Longer than the writing of a point can take. The property is only for tests with a fast wall clock, as this wait goes by the steady clock. */
+    private static final Duration GRACE =
+            Duration.ofSeconds(Long.getLong("gokafka.test.cleanup-grace-seconds", 15 * 60));
 
     /** A sweep reads every point, so cleanups are rarer than backups. */
     private static final int SWEEPS_IN_A_RETENTION = 14;

@@ -1,0 +1,190 @@
+package io.gokafka.harness;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.harness.cluster.BrokerLogs;
+import io.gokafka.harness.cluster.Cluster;
+import io.gokafka.harness.cluster.Node;
+import io.gokafka.harness.workload.Addresses;
+import io.gokafka.harness.workload.ClientLogs;
+import io.gokafka.harness.workload.LastingClients;
+import io.gokafka.harness.workload.PassingClients;
+import io.gokafka.harness.year.Figure;
+import io.gokafka.harness.year.Gauges;
+import io.gokafka.harness.year.MonthlyFigures;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/**
+ * Ages a cluster. Clients do a week's work, and then all wall clocks jump a week ahead. A broker is killed in each month, and each month ends with
+ * a measurement. For one thread.
+ */
+final class YearRun {
+    private static final int WEEKS_IN_A_MONTH = 4;
+
+    /** A little longer than the default retentions of seven days. */
+    private static final Duration WEEK = Duration.ofDays(365).dividedBy(12 * WEEKS_IN_A_MONTH);
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final Options options;
+    private final Evidence evidence;
+    private final Cluster cluster;
+    private final Gauges gauges;
+    private final Consumer<String> progress;
+    private final MonthlyFigures figures = new MonthlyFigures();
+    private final StringBuilder report = new StringBuilder();
+    private volatile int week;
+    private final InstantSource clock = () -> Instant.now().plus(WEEK.multipliedBy(week));
+
+    YearRun(Options options, Evidence evidence, Cluster cluster, Gauges gauges, Consumer<String> progress) {
+        this.options = options;
+        this.evidence = evidence;
+        this.cluster = cluster;
+        this.gauges = gauges;
+        this.progress = progress;
+    }
+
+    Result run() throws IOException {
+        ClientLogs.quiet();
+        List<String> wrong = new ArrayList<>();
+        try (GokafkaClient operator = cluster.connectToAll()) {
+            age(operator);
+        } catch (IOException | RuntimeException e) {
+            wrong.add("the run has stopped in week " + week + ": " + e + ", because of " + e.getCause());
+        }
+        cluster.nodes().stream().filter(Node::hasEnded).forEach(node -> wrong.add(node.id() + " has ended by itself"));
+        wrong.addAll(BrokerLogs.errors(cluster.nodes()));
+        wrong.addAll(figures.violations());
+        cluster.close();
+        wrong.forEach(each -> report.append("WRONG: ").append(each).append('\n'));
+        String verdict = wrong.isEmpty()
+                ? "held; level from month 2 to month " + options.months
+                : "BROKEN, see " + evidence.folder();
+        Result result =
+                new Result.Plain(wrong.isEmpty(), "seed " + evidence.seed() + ": " + verdict, report.toString());
+        evidence.write(result);
+        return result;
+    }
+
+    private void age(GokafkaClient operator) throws IOException {
+        Addresses addresses = Attack.addresses(cluster);
+        Random random = new Random(evidence.seed());
+        operator.topics()
+                .create(LastingClients.TOPIC, 1, Math.min(3, cluster.nodes().size()), Map.of());
+        try (PassingClients passing = new PassingClients(addresses, operator.topics(), clock, random);
+                LastingClients lasting = new LastingClients(addresses, clock, random)) {
+            print(MonthlyFigures.heading() + "  start ms  month s");
+            for (int month = 1; month <= options.months; month++) {
+                long began = System.nanoTime();
+                work(passing, lasting);
+                Node victim = victim(operator, month);
+                Duration start = restart(victim);
+                long kibRead = Gauges.kibRead(victim);
+                endWeek(operator, passing);
+                while (week < month * WEEKS_IN_A_MONTH) {
+                    work(passing, lasting);
+                    endWeek(operator, passing);
+                }
+                awaitExpiry(operator);
+                Map<Figure, Long> measured = new EnumMap<>(gauges.measure(month, cluster.nodes()));
+                measured.put(Figure.START_READ, kibRead);
+                print(figures.add(measured)
+                        + "%10d%9d".formatted(start.toMillis(), since(began).toSeconds()));
+            }
+        }
+    }
+
+    private void work(PassingClients passing, LastingClients lasting) throws IOException {
+        passing.work(week, options.rate);
+        lasting.work(week);
+        var _ = scrape();
+    }
+
+    private void endWeek(GokafkaClient operator, PassingClients passing) throws IOException {
+        int ended = week;
+        week = ended + 1;
+        for (Node node : cluster.nodes()) {
+            node.clockOff(WEEK.multipliedBy(week).toSeconds());
+        }
+        long yesterday = clock.millis() - Duration.ofDays(1).toMillis();
+        Await.until(
+                "the scheduled backup is made",
+                TIMEOUT,
+                () -> operator.backups()
+                        .describe()
+                        .status()
+                        .last()
+                        .filter(backup -> backup.time() > yesterday)
+                        .isPresent());
+        passing.deleteTopic(ended);
+    }
+
+    /** The metadata's leader dies only in the first month. So one broker lives long enough to show a leak of its heap. */
+    private Node victim(GokafkaClient operator, int month) {
+        String leader = operator.brokers()
+                .cluster()
+                .metadataLeader()
+                .map(BrokerId::value)
+                .orElse("");
+        List<Node> candidates = cluster.nodes().stream()
+                .filter(node -> node.id().equals(leader) == (month == 1))
+                .toList();
+        return candidates.isEmpty() ? cluster.nodes().getFirst() : candidates.get(month % candidates.size());
+    }
+
+    private Duration restart(Node node) throws IOException {
+        if (node.hasEnded()) {
+            throw new IllegalStateException(node.id() + " has ended before it was killed");
+        }
+        node.kill();
+        long began = System.nanoTime();
+        cluster.start(node);
+        cluster.awaitReady(node);
+        return since(began);
+    }
+
+    /** Coordinators look for unused transactional ids only twice in a real minute, so the ids of this month may remain. */
+    private void awaitExpiry(GokafkaClient operator) {
+        Await.until(
+                "the abandoned groups expire",
+                TIMEOUT,
+                () -> operator.groups().list().stream()
+                        .noneMatch(group -> group.name().startsWith(PassingClients.GROUP_PREFIX)));
+        Await.until(
+                "the transactional ids of earlier months expire",
+                TIMEOUT,
+                () -> operator.transactions().list().stream()
+                        .allMatch(each -> PassingClients.weekOf(each.transactionalId()) >= week - WEEKS_IN_A_MONTH));
+        Await.until("the metrics show the lasting group and no abandoned group", TIMEOUT, () -> {
+            String pages = scrape();
+            return pages.contains("kafka_consumergroup_lag{consumergroup=\"" + LastingClients.GROUP)
+                    && !pages.contains("consumergroup=\"" + PassingClients.GROUP_PREFIX);
+        });
+    }
+
+    private String scrape() throws IOException {
+        StringBuilder pages = new StringBuilder();
+        for (Node node : cluster.nodes()) {
+            pages.append(node.metrics());
+        }
+        return pages.toString();
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
+    }
+
+    private void print(String line) {
+        report.append(line).append('\n');
+        progress.accept(line);
+    }
+}

@@ -1,0 +1,39 @@
+package io.gokafka.harness.year;
+
+/** What is measured each month. A figure about brokers is the highest of all brokers. */
+public enum Figure {
+    /** After a full collection. */
+    HEAP("heap KiB", 1024),
+    OPEN_FILES("open files", 20),
+    /** Files and folders in the data directory. */
+    FILES("files", 15),
+    /** The logs and snapshots of the metadata and of the internal topics. */
+    INTERNAL_LOGS("internal KiB", 64),
+    /** The whole data directory. The journal has any size up to its limit. */
+    DISK("disk KiB", 2048),
+    /** Files and folders of tiered storage. */
+    TIERED_OBJECTS("tiered objects", 15),
+    /** The other files and folders of the store. The small objects of a compacted partition are merged once there are 24. */
+    BACKUP_OBJECTS("backup objects", 60),
+    /** A broker has the lines of a kind of request only after the first such request. */
+    METRIC_LINES("metric lines", 100),
+    /** What the killed broker has read until it was ready again, its own classes and its journal included. */
+    START_READ("start KiB", 2048);
+
+    private final String heading;
+    private final long noise;
+
+    Figure(String heading, long noise) {
+        this.heading = heading;
+        this.noise = noise;
+    }
+
+    String heading() {
+        return heading;
+    }
+
+    /** The highest value that is level with a first value. */
+    long limit(long first) {
+        return first + Math.max(first / 10, noise);
+    }
+}
