@@ -42,6 +42,8 @@ final class FolderStore implements ObjectStore {
     /** The JDK copies each write and read through native memory of that size. */
     private static final int IO_BYTES = 256 << 10;
 
+    private static final int PUBLISH_ATTEMPTS = 10;
+
     private final Path root;
     private final AtomicBoolean isTidied = new AtomicBoolean();
 
@@ -85,14 +87,27 @@ final class FolderStore implements ObjectStore {
             Path temporary = Files.createTempFile(incoming, "", "");
             try {
                 writeAndSync(temporary, content.slice());
-                Path folder = createFolder(Objects.requireNonNull(target.getParent()));
-                publication.publish(temporary, target);
-                syncUpToRoot(folder);
+                syncUpToRoot(publishInFolder(temporary, target, publication));
             } finally {
                 Files.deleteIfExists(temporary);
             }
         } catch (IOException e) {
             throw failure("write", target, e);
+        }
+    }
+
+    /** Returns the object's folder. A deletion may remove that folder as long as it is empty. */
+    private Path publishInFolder(Path temporary, Path target, Publication publication) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Path folder = createFolder(Objects.requireNonNull(target.getParent()));
+                publication.publish(temporary, target);
+                return folder;
+            } catch (NoSuchFileException | FileAlreadyExistsException e) {
+                if (attempt == PUBLISH_ATTEMPTS) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -198,10 +213,38 @@ final class FolderStore implements ObjectStore {
         try {
             requireRoot();
             if (Files.deleteIfExists(file)) {
-                syncUpToRoot(Objects.requireNonNull(file.getParent()));
+                Path folder = Objects.requireNonNull(file.getParent());
+                syncDeletion(folder);
+                removeEmptyFolders(folder);
             }
         } catch (IOException e) {
             throw failure("delete", file, e);
+        }
+    }
+
+    /** Another deletion may have removed the folder. The sync of the folder's parent then covers both deletions. */
+    private void syncDeletion(Path folder) throws IOException {
+        try {
+            syncUpToRoot(folder);
+        } catch (NoSuchFileException e) {
+            if (folder.equals(root)) {
+                throw e;
+            }
+            syncDeletion(Objects.requireNonNull(folder.getParent()));
+        }
+    }
+
+    /** Each deleted topic would leave folders that every listing visits. Links, and the few folders directly below the root, stay. */
+    private void removeEmptyFolders(Path lowest) {
+        Path folder = lowest;
+        try {
+            while (folder.getNameCount() > root.getNameCount() + 1
+                    && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(folder);
+                folder = Objects.requireNonNull(folder.getParent());
+            }
+        } catch (IOException _) {
+            // The folder has other objects, or another deletion has removed it.
         }
     }
 

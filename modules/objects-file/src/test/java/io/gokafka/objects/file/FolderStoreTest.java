@@ -16,6 +16,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +48,41 @@ final class FolderStoreTest extends ObjectStoreContract {
             assertThrows(ObjectStoreException.class, () -> store.put("k", ByteBuffer.allocate(1)));
         }
         assertFalse(Files.exists(folder.resolve("unmounted")));
+    }
+
+    @Test
+    void folderGoesWithItsLastObject() throws Exception {
+        try (ObjectStore store = open("store")) {
+            store.put("tiers/topic/0/a", ByteBuffer.allocate(1));
+            store.put("tiers/topic/1/a", ByteBuffer.allocate(1));
+
+            store.delete("tiers/topic/0/a");
+            assertFalse(Files.exists(folder.resolve("store/tiers/topic/0")));
+            assertTrue(store.read("tiers/topic/1/a", 0, 1).isPresent());
+
+            store.delete("tiers/topic/1/a");
+            assertFalse(Files.exists(folder.resolve("store/tiers/topic")));
+        }
+    }
+
+    @Test
+    void writesAndDeletionsInOneFolderDoNotFailEachOther() throws Exception {
+        try (ObjectStore store = open("store");
+                ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            List<Future<Boolean>> writers = Stream.of("tiers/topic/0/a", "tiers/topic/0/b")
+                    .map(key -> threads.submit(() -> {
+                        boolean isWritten = true;
+                        for (int i = 0; i < 500; i++) {
+                            isWritten &= store.putIfAbsent(key, ByteBuffer.allocate(1));
+                            store.delete(key);
+                        }
+                        return isWritten;
+                    }))
+                    .toList();
+            for (Future<Boolean> writer : writers) {
+                assertTrue(writer.get());
+            }
+        }
     }
 
     @Test
