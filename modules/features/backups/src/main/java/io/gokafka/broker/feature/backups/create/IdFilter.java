@@ -1,6 +1,8 @@
 package io.gokafka.broker.feature.backups.create;
 
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -14,7 +16,11 @@ final class IdFilter {
 
     private static final int HASHES = 3;
 
-    private final BitSet bits = new BitSet(BITS);
+    /** So many ids are kept as they are. A small store then needs none of the 8 MiB of bits. */
+    private static final int MAX_EXACT = 10_000;
+
+    private final Set<Long> exact = new HashSet<>();
+    private BitSet bits = new BitSet(0);
     private final long salt;
 
     IdFilter(long salt) {
@@ -22,11 +28,18 @@ final class IdFilter {
     }
 
     void add(long id) {
+        if (exact.size() < MAX_EXACT) {
+            exact.add(id);
+            return;
+        }
+        if (bits.isEmpty()) {
+            bits = new BitSet(BITS);
+        }
         places(id).forEach(bits::set);
     }
 
     boolean mayHave(long id) {
-        return places(id).allMatch(bits::get);
+        return exact.contains(id) || places(id).allMatch(bits::get);
     }
 
     private IntStream places(long id) {
