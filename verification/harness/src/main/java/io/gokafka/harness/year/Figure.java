@@ -1,9 +1,9 @@
 package io.gokafka.harness.year;
 
-/** What is measured each month. A figure about brokers is the highest of all brokers. */
+/** What is measured each month. A figure about brokers is the highest of all brokers, unless its comment says otherwise. */
 public enum Figure {
-    /** After a full collection. */
-    HEAP("heap KiB", 1024),
+    /** After a full collection. A broker's pooled buffers and loaded classes vary with its roles. */
+    HEAP("heap KiB", 3072),
     OPEN_FILES("open files", 20),
     /** Files and folders in the data directory. */
     FILES("files", 15),
@@ -15,8 +15,8 @@ public enum Figure {
     TIERED_OBJECTS("tiered objects", 15),
     /** The other files and folders of the store. The small objects of a compacted partition are merged once there are 24. */
     BACKUP_OBJECTS("backup objects", 60),
-    /** A broker has the lines of a kind of request only after the first such request. */
-    METRIC_LINES("metric lines", 100),
+    /** The sum of all brokers, as series move with their leaders. Without the lines of requests, which come with the first request of a kind. */
+    METRIC_LINES("metric lines", 30),
     /** What the killed broker has read until it was ready again, its own classes and its journal included. */
     START_READ("start KiB", 2048);
 

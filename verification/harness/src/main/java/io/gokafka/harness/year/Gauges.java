@@ -34,7 +34,9 @@ public record Gauges(Layout layout, Path store) {
         Path notes = Files.createDirectories(layout.directory().resolve("month-" + month));
         Map<Figure, Long> figures = new EnumMap<>(Figure.class);
         for (Node node : nodes) {
-            ofBroker(node, notes).forEach((figure, value) -> figures.merge(figure, value, Math::max));
+            ofBroker(node, notes)
+                    .forEach((figure, value) ->
+                            figures.merge(figure, value, figure == Figure.METRIC_LINES ? Long::sum : Math::max));
         }
         Set<String> objects = sizes(store).keySet();
         Files.write(notes.resolve("store.txt"), objects);
@@ -72,7 +74,9 @@ public record Gauges(Layout layout, Path store) {
                 Figure.DISK,
                 kib(files, _ -> true),
                 Figure.METRIC_LINES,
-                metrics.lines().count());
+                metrics.lines()
+                        .filter(line -> !line.startsWith("gokafka_request_"))
+                        .count());
     }
 
     private static long kib(Map<String, Long> files, Predicate<String> counts) {
