@@ -24,6 +24,9 @@ import java.util.function.Supplier;
  * <p>Threading: safe for use by several threads; nothing waits.
  */
 public final class StateBudget {
+    /** A backup or a link may bring state that had another limit. This multiple of the limit still fits the heap. */
+    private static final double MAX_IMPORT_RATIO = 3;
+
     private final long maxBytes;
     private final IntSupplier partitionCount;
     private final StateLimit limit;
@@ -136,6 +139,21 @@ public final class StateBudget {
             if (bytes - leastBytesWhileFull >= maxBytes / 2 / partitionCount.getAsInt()) {
                 throw limit.refusal(ErrorCode.OVERLOADED, "more state of " + key.get());
             }
+        }
+
+        /**
+         * Lets a restore or a link add state. An import does not use up the reserve of the existing keys.
+         *
+         * @throws RequestException {@code OVERLOADED} when the state takes three times the limit
+         */
+        public synchronized void checkImport(long growth, Supplier<String> key) {
+            if (growth <= 0) {
+                return;
+            }
+            if (usedRatio() >= MAX_IMPORT_RATIO) {
+                throw limit.refusal(ErrorCode.OVERLOADED, "the import of " + key.get());
+            }
+            leastBytesWhileFull = Long.MAX_VALUE;
         }
 
         @Override

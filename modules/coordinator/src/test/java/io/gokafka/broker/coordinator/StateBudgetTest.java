@@ -52,4 +52,15 @@ final class StateBudgetTest {
         share.add(-1);
         share.checkGrowth(1, () -> "key");
     }
+
+    @Test
+    void anImportGoesUpToThreeTimesTheLimitAndLeavesTheReserve() {
+        StateBudget.Share share = budget.share();
+        share.add(250);
+        share.checkGrowth(1, () -> "key");
+        share.checkImport(500, () -> "key");
+        share.add(500);
+        assertThrows(RequestException.class, () -> share.checkImport(1, () -> "key"));
+        share.checkGrowth(1, () -> "key");
+    }
 }

@@ -40,7 +40,8 @@ public final class UptimeFile {
     /** Notes whether the broker serves clients now. May wait for the disk; a failed write is logged. */
     public void note(boolean isServing) {
         long now = clock.reachedMillis();
-        if (!isServing || now == BrokerClock.UNKNOWN) {
+        // The earlier of two clocks may have stood still during an outage. Its correction must not count as service.
+        if (!isServing || now == BrokerClock.UNKNOWN || clock.doubt().toHours() > 0) {
             isInterrupted = true;
             clock.setUptime(Optional.empty());
             return;

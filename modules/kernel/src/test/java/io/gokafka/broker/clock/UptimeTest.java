@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,5 +107,20 @@ class UptimeTest {
             uptime = uptime.servingAt(i * WEEK.toMillis(), true);
         }
         assertEquals(Uptime.MAX_OUTAGES, uptime.outages().size());
+    }
+
+    @Test
+    void aClockThatStoodStillDoesNotHideTheOutage() {
+        serve(Duration.ofDays(2));
+        machines.pass(MONTH);
+        machine.restart();
+        file = new UptimeFile(directory, machine.clock);
+        long own = machine.clock.machineOffset();
+        long stoodStill = own - MONTH.toMillis();
+        machine.clock.accept(new ClockComparison(own, List.of(stoodStill), List.of(), 1, 0, false));
+        file.note(true);
+        machine.clock.accept(new ClockComparison(own, List.of(stoodStill, own), List.of(), 0, 0, false));
+        file.note(true);
+        assertExpiresAfterDays(5);
     }
 }

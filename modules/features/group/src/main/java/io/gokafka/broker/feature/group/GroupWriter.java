@@ -11,6 +11,7 @@ import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.StateOperations;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
  * <p>Threading: safe for use by several threads.
  *
  * @param maxGroups the most groups of the partition
- * @param client who asks for the decisions. Without a client, as for a link or a restore, a new group may use the reserve of the budget
+ * @param client who asks for the decisions. Without a client, as for a link or a restore, a new group counts as imported
  */
 record GroupWriter(
         Decider<GroupsState> decider, ClassicCoordinator classic, int maxGroups, Optional<RequestContext> client) {
@@ -126,8 +127,17 @@ record GroupWriter(
         }
         client.ifPresent(caller -> state.admit(group.name(), caller));
         long growth = changes.stream().mapToLong(group::growthBy).sum() + (group.isVoid() ? group.bytesWhenEmpty() : 0);
-        state.checkGrowth(group.name(), growth);
+        if (client.isEmpty() && (group.isVoid() || isImport(changes.getFirst()))) {
+            state.memory().checkImport(growth, () -> "group '" + group.name() + "'");
+        } else {
+            state.checkGrowth(group.name(), growth);
+        }
         return growth;
+    }
+
+    private static boolean isImport(GroupRecord change) {
+        return change instanceof GroupRecord.Offset offset
+                && offset.offset().filter(StoredOffset::isCopied).isPresent();
     }
 
     private static boolean adds(GroupRecord change) {

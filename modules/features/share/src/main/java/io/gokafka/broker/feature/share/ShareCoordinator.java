@@ -115,6 +115,10 @@ final class ShareCoordinator implements Coordinator {
 
     private static void checkRoom(ShareStates states, long added) {
         states.checkGrowth(added);
+        checkWeight(states, added);
+    }
+
+    private static void checkWeight(ShareStates states, long added) {
         if (added > 0 && states.weight() + added > MOST_WEIGHT) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
@@ -241,7 +245,8 @@ final class ShareCoordinator implements Coordinator {
                                             .orElse(-ShareStates.weightOfNew(key.group()));
                         }
                     }
-                    checkRoom(states, added);
+                    states.checkImport(added);
+                    checkWeight(states, added);
                     return records;
                 },
                 _ -> true);

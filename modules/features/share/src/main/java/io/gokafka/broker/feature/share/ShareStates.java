@@ -67,6 +67,11 @@ final class ShareStates implements BudgetedState {
         memory.checkGrowth(addedWeight * BYTES_PER_WEIGHT, () -> "a share group");
     }
 
+    /** The same for a restore or a link; see {@link StateBudget.Share#checkImport}. */
+    void checkImport(long addedWeight) {
+        memory.checkImport(addedWeight * BYTES_PER_WEIGHT, () -> "a share group");
+    }
+
     private void countMemory() {
         memory.add(weight * BYTES_PER_WEIGHT - memory.bytes());
     }
