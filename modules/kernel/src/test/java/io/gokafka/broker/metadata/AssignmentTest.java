@@ -73,11 +73,11 @@ final class AssignmentTest {
         joinOther();
         Await.result(world.send(new ReassignPartition("t", 0, Optional.of(List.of(SELF, OTHER)))));
         ListReassignments all = new ListReassignments(Optional.empty());
-        assertEquals(1, Await.result(world.send(all)).reassignments().size());
+        assertEquals(1, Await.result(world.sendAsBroker(all)).reassignments().size());
         try (MoveWatch _ = watchMoves()) {
             Await.until(
                     "the move is complete",
-                    () -> Await.result(world.send(all)).reassignments().isEmpty());
+                    () -> Await.result(world.sendAsBroker(all)).reassignments().isEmpty());
         }
         assertEquals(2, topic().replicationFactor());
         assertEquals(List.of(SELF, OTHER), world.group("t", 0).status().voters());
@@ -180,7 +180,7 @@ final class AssignmentTest {
                 world.metadata,
                 (broker, topics) -> {
                     looks.incrementAndGet();
-                    return Await.result(world.send(new Metadata(List.of(), false, false, topics)));
+                    return Await.result(world.sendAsBroker(new Metadata(List.of(), false, false, topics)));
                 },
                 (broker, partition, term) -> world.send(new ListOffsets(
                                 partition.topic(), partition.partition(), new ListOffsets.Query.Latest(), term))
@@ -204,7 +204,7 @@ final class AssignmentTest {
     private CompletableFuture<?> removeOther() {
         Metadata all = new Metadata(List.of(), true, false, List.of());
         BrokerRemoval.View view = broker -> broker.equals(SELF)
-                ? Await.result(world.send(all))
+                ? Await.result(world.sendAsBroker(all))
                 : new Metadata.Result("cluster", List.of(), Optional.empty(), List.of(), List.of(), Map.of());
         return new BrokerRemoval(
                         SELF,
