@@ -25,8 +25,6 @@ import java.util.function.BooleanSupplier;
  * <p>Lifecycle: {@link #create}, {@link Replica#open}, {@link #close}. Threading: safe for use by several threads.
  */
 public final class Partition implements HostedPartition {
-    /** How long a silent producer is remembered while the broker is short of room for producers. Longer than clients retry by default. */
-    private static final Duration SHORT_PRODUCER_EXPIRATION = Duration.ofMinutes(15);
 
     private final TopicPartition name;
     private final Replica replica;
@@ -284,8 +282,9 @@ public final class Partition implements HostedPartition {
 
     private Duration producerExpiration() {
         Duration usual = services.producerExpiration().get();
-        boolean isShort = tracker.budget().producers().isHalfFull() && usual.compareTo(SHORT_PRODUCER_EXPIRATION) > 0;
-        return isShort ? SHORT_PRODUCER_EXPIRATION : usual;
+        boolean isShort =
+                tracker.budget().producers().isHalfFull() && usual.compareTo(ProducerBudget.SHORT_EXPIRATION) > 0;
+        return isShort ? ProducerBudget.SHORT_EXPIRATION : usual;
     }
 
     /** The bytes of this replica's log that can be compacted now; 0 when there is nothing to do. */

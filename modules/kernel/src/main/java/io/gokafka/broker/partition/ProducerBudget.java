@@ -2,6 +2,7 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.broker.limit.StateLimit;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <ul>
  *   <li>From half of the limit on, silent producers expire early.
- *   <li>At the limit, leaders refuse new producers. A further eighth is a reserve for established producers, and for partitions with few producers.
+ *   <li>At the limit, leaders refuse new producers. A further quarter is a reserve for established producers, and for partitions with few producers.
  *   <li>A follower and a replay cannot refuse. At five quarters of the limit, the largest tables forget their longest silent producers.
  * </ul>
  *
@@ -20,6 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ProducerBudget {
     /** A partition with fewer producers is not the reason why the budget is full. */
     static final int FEW_PRODUCERS = 100;
+
+    /** How long a silent producer is remembered while the broker is short of room. Longer than clients retry by default. */
+    static final Duration SHORT_EXPIRATION = Duration.ofMinutes(15);
 
     private static final StateLimit.Kind PRODUCERS = new StateLimit.Kind(
             "producers",
@@ -62,7 +66,7 @@ final class ProducerBudget {
     /** Whether a batch may be appended although there is no {@linkplain #hasRoom room}. */
     boolean admitsWhenFull(RecordBatch batch, ProducerTable table) {
         boolean mayUseReserve = ProducerTable.isOfEstablishedProducer(batch) || table.size() < FEW_PRODUCERS;
-        return table.get(batch.producerId()).isPresent() || (mayUseReserve && producers.get() < max + max / 8);
+        return table.get(batch.producerId()).isPresent() || (mayUseReserve && producers.get() < max + max / 4);
     }
 
     boolean isHalfFull() {
@@ -78,9 +82,9 @@ final class ProducerBudget {
         return retrying.get() < max / 4;
     }
 
-    /** Makes room after a table may have grown; cheap below three quarters of the limit. The caller must hold the lock of no table. */
+    /** Makes room after a table may have grown; cheap below seven eighths of the limit. The caller must hold the lock of no table. */
     void enforce(ProducerTable grown) {
-        if (producers.get() >= max - max / 4) {
+        if (producers.get() >= max - max / 8) {
             grown.forgetOutdated();
         }
         if (isOverfull()) {

@@ -9,7 +9,6 @@ import io.gokafka.broker.partition.ProducerEntry.End;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class ProducerTable {
     /** The most producers that a partition remembers. */
     static final int MAX_PRODUCERS = 10_000;
-
-    private static final long OUTDATED_MILLIS = Duration.ofDays(1).toMillis();
 
     /** Ordered by the last batch: the producer that has been silent longest comes first. */
     private LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>();
@@ -126,13 +123,14 @@ final class ProducerTable {
     }
 
     /**
-     * Forgets short-lived producers whose records are a day older than the latest batch. A replica that replays a long log sees all producers at the
+     * Forgets short-lived producers whose records are a short expiration older than the latest batch. A replica that replays a long log sees all producers at the
      * same time, and only the records' timestamps tell their age. Clients choose the timestamps, so this rule is only for a nearly full broker.
      */
     synchronized void forgetOutdated() {
         if (producers.size() > ProducerBudget.FEW_PRODUCERS) {
             ProducerEntry latest = producers.lastEntry().getValue();
-            long before = Math.min(latest.lastTimestamp(), latest.lastSeen()) - OUTDATED_MILLIS;
+            long before =
+                    Math.min(latest.lastTimestamp(), latest.lastSeen()) - ProducerBudget.SHORT_EXPIRATION.toMillis();
             forget(
                     producer -> producer.lastTimestamp() < before
                             && producer.recent().size() < ProducerEntry.KEPT,

@@ -83,7 +83,7 @@ final class ProducerBudgetTest {
 
     @Test
     void theProducersOfAnOldLogLeaveRoomForNewProducers() {
-        StateTracker tracker = replay(logOf(900, i -> i < 600 ? NOW - 3 * DAY : NOW));
+        StateTracker tracker = replay(logOf(900, i -> i < 600 ? NOW - DAY / 24 : NOW));
         assertEquals(300, tracker.producers().size());
     }
 

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two partitions of a broker that has room for eight aborted transactions and four producers. */
+/** Two partitions of a broker that has room for eight aborted transactions and four producers, and a reserve of one producer. */
 final class TableBudgetTest {
     private static final TransactionRef REF = new TransactionRef("streams", true);
 
@@ -146,14 +146,14 @@ final class TableBudgetTest {
 
     @Test
     void aBrokerWithTooManyProducersRefusesNewOnesUntilSilentOnesAreForgotten() {
-        for (long producer = 1; producer <= 4; producer++) {
+        for (long producer = 1; producer <= 5; producer++) {
             one.produced(TestBatches.by(producer, 0, "a"));
         }
-        assertEquals(ErrorCode.OVERLOADED, other.refusal(TestBatches.by(5, 0, "a")));
-        assertEquals(4, one.produced(TestBatches.by(1, 1, "known")));
+        assertEquals(ErrorCode.OVERLOADED, other.refusal(TestBatches.by(6, 0, "a")));
+        assertEquals(5, one.produced(TestBatches.by(1, 1, "known")));
         assertEquals(0, other.produced(TestBatches.plain("without an id")));
         maintainAfter(Duration.ofMinutes(14));
-        assertEquals(4, one.partition().producers().size());
+        assertEquals(5, one.partition().producers().size());
         maintainAfter(Duration.ofMinutes(2));
         assertEquals(1, other.produced(TestBatches.by(5, 0, "a")));
     }
