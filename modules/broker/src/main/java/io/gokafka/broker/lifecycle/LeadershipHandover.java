@@ -30,6 +30,9 @@ final class LeadershipHandover {
     private static final System.Logger LOG = System.getLogger(LeadershipHandover.class.getName());
     private static final long PASS_NANOS = Duration.ofMillis(50).toNanos();
 
+    /** A leadership that keeps returning comes from a broker that stops too. */
+    private static final int MAX_HANDOVERS = 2;
+
     /** What a handover needs of a {@link Replica}. */
     record Group(Supplier<Optional<GroupStatus>> status, Function<BrokerId, CompletableFuture<Void>> transfer) {}
 
@@ -105,17 +108,23 @@ final class LeadershipHandover {
         private final Map<BrokerId, Integer> attempts = new HashMap<>();
         private Optional<CompletableFuture<Void>> transfer = Optional.empty();
 
+        private int finished;
+
         Handover(Group group) {
             this.group = group;
         }
 
         /** Begins a transfer if one is due. Returns whether the broker should wait for this group. */
         boolean advance(Set<BrokerId> inReach) {
+            if (finished == MAX_HANDOVERS) {
+                return false;
+            }
             boolean goesOn = transfer.map(
                             last -> !last.isDone() || (last.isCompletedExceptionally() && attempt(inReach)))
                     .orElseGet(() -> attempt(inReach));
-            if (!goesOn) {
+            if (!goesOn && transfer.isPresent()) {
                 transfer = Optional.empty();
+                finished++;
             }
             return goesOn;
         }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.topic;
 
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.RequestException;
 import java.util.HashMap;
@@ -100,12 +101,17 @@ public record TopicSetting(
         String plain = set.strip();
         return switch (type) {
             case INT, LONG ->
-                NUMBER.matcher(plain).matches() ? Long.toString(Long.parseLong(plain)) : text.apply(config);
+                NUMBER.matcher(plain).matches() ? Long.toString(Long.parseLong(plain)) : withoutUnit(plain, config);
             case LIST -> SPACE.matcher(plain).replaceAll(",");
             case DOUBLE -> Double.toString(Double.parseDouble(plain));
             case BOOLEAN -> plain.toLowerCase(Locale.ROOT);
             case STRING -> plain;
         };
+    }
+
+    /** The size that holds may be lower than the size that was set. */
+    private String withoutUnit(String set, TopicConfig config) {
+        return name.equals(MAX_MESSAGE_BYTES) ? Long.toString(Quantities.bytes(set)) : text.apply(config);
     }
 
     /** A topic's own settings in the metadata of gokafka's own clients: {@code max.message.bytes} is at most the limit that holds, as clients size their batches by it. */

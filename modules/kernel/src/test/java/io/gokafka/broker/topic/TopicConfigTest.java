@@ -181,6 +181,7 @@ final class TopicConfigTest {
         assertEquals(32 << 20, config.maxBatchBytes());
         assertEquals("2147483647", TopicSetting.named("segment.bytes").told("2147483647", config));
         assertEquals("104857600", TopicSetting.named("max.message.bytes").told("104857600", config));
+        assertEquals("104857600", TopicSetting.named("max.message.bytes").told("100MiB", config));
         assertEquals(
                 Map.of("max.message.bytes", "33554432"), TopicSetting.limited(Map.of("max.message.bytes", "50MiB")));
     }

@@ -3,6 +3,8 @@ package io.gokafka.cli.command.brokers;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
@@ -14,6 +16,8 @@ import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Drains a broker and waits until it has handed over its leadership, or ends the drain. */
 public final class BrokersDrainCommand extends ClientCommand {
@@ -32,21 +36,31 @@ public final class BrokersDrainCommand extends ClientCommand {
      * @param alone the partitions without another replica
      */
     private record Led(long movable, long alone) {
-        static Led by(BrokerId id, Metadata.Result cluster) {
+        static Led by(BrokerId id, Metadata.Result cluster, List<ListReassignments.Reassignment> moves) {
+            // The new replica of a move cannot lead before it has caught up.
+            Set<TopicPartition> movedFromOne = moves.stream()
+                    .filter(move -> move.replicas().size() - move.adding().size() == 1)
+                    .map(move -> new TopicPartition(move.topic(), move.partition()))
+                    .collect(Collectors.toSet());
             boolean isAlive = cluster.brokers().stream()
                     .filter(BrokerInfo::alive)
                     .anyMatch(broker -> broker.id().equals(id));
-            List<Metadata.Partition> partitions = cluster.topics().stream()
-                    .flatMap(topic -> topic.partitions().stream())
-                    .filter(partition -> partition.leader().equals(Optional.of(id)))
-                    .toList();
-            long alone = partitions.stream()
-                    .filter(partition -> partition.replicas().size() == 1)
-                    .count();
+            long led = 0;
+            long alone = 0;
+            for (Metadata.Topic topic : cluster.topics()) {
+                for (Metadata.Partition partition : topic.partitions()) {
+                    if (partition.leader().equals(Optional.of(id))) {
+                        boolean isBeingCopied = partition.available().size() == 1
+                                && movedFromOne.contains(new TopicPartition(topic.name(), partition.partition()));
+                        led++;
+                        alone += partition.replicas().size() == 1 || isBeingCopied ? 1 : 0;
+                    }
+                }
+            }
             boolean leadsMetadata = isAlive
                     && cluster.metadataLeader().equals(Optional.of(id))
                     && cluster.metadataVoters().size() > 1;
-            return new Led(partitions.size() - alone + (leadsMetadata ? 1 : 0), alone);
+            return new Led(led - alone + (leadsMetadata ? 1 : 0), alone);
         }
     }
 
@@ -72,7 +86,7 @@ public final class BrokersDrainCommand extends ClientCommand {
         long fewest = Long.MAX_VALUE;
         long deadline = 0;
         while (true) {
-            Led led = Led.by(id, client.brokers().cluster());
+            Led led = Led.by(id, client.brokers().cluster(), client.partitions().moving());
             if (led.movable() == 0) {
                 return led;
             }
