@@ -40,7 +40,7 @@ record ReplicaLists(List<BrokerId> replicas, List<BrokerId> filled) {
     ReplicaLists forClients(Placement placement, Optional<BrokerId> leader) {
         List<BrokerId> all = placement.isMoving()
                 ? union(union(placement.replicas(), placement.from()), replicas)
-                : union(replicas, placement.replicas());
+                : union(placement.replicas(), replicas);
         return new ReplicaLists(with(all, leader), with(filled, leader));
     }
 
