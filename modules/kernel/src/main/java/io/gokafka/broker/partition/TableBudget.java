@@ -20,7 +20,7 @@ public final class TableBudget {
     private static final int HEAP_FOR_AN_ABORTED = 8 * 32;
 
     /** A producer takes 190 to 370 bytes, by the number of its batches. */
-    private static final int HEAP_FOR_A_PRODUCER = 700;
+    private static final int HEAP_FOR_A_PRODUCER = 1_000;
 
     /** A partition with more than {@code 1 / LARGE_PART} of the broker's limit of aborted transactions is refused before the others. */
     private static final int LARGE_PART = 256;
