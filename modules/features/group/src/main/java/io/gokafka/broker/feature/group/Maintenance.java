@@ -103,6 +103,7 @@ final class Maintenance {
     void reset() {
         task.abandon();
         failures.forget();
+        upkeep.recent().reset();
         namesSeen = Set.of();
         namesOfOffsets = Set.of();
         topicsDue.set(clock.deadline(Duration.ZERO));
@@ -167,6 +168,7 @@ final class Maintenance {
         return operations
                 .readUnconfirmed(state -> {
                     late.report(state);
+                    upkeep.recent().beginPass();
                     return names(state, group -> upkeep.isDue(group, clock.millis()));
                 })
                 .thenCompose(due -> all(due, this::keepOffsets))

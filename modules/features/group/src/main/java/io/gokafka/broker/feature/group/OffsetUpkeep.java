@@ -26,12 +26,21 @@ import java.util.function.Predicate;
  * go, those that nobody has used for the retention go, and a group goes with its last one. Partitions whose offsets wait for the end of a
  * transaction are left alone until then.
  */
-record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks, CoordinatorClock clock) {
+record OffsetUpkeep(
+        Topics topics,
+        GroupSettings settings,
+        CommitChecks checks,
+        CoordinatorClock clock,
+        RecentSubscriptions recent) {
     /** How long a group without members and offsets is still described as empty: so often Kafka looks for such by default. */
     static final Duration HUSK_KEPT = Duration.ofMinutes(10);
 
     /** Offsets noted in one decision: they have notes of up to 12 KiB, and what is appended at once stays below 1 MiB. */
     private static final int NOTED_AT_ONCE = 50;
+
+    OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks, CoordinatorClock clock) {
+        this(topics, settings, checks, clock, new RecentSubscriptions(settings.offsetsRetention(), clock));
+    }
 
     /** Whether {@link #run} has something to do. */
     boolean isDue(Group group, long now) {
@@ -95,7 +104,8 @@ record OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks, 
         }
         // A pattern may match a topic that this broker has not heard of yet.
         Set<String> known = topics.names();
-        return new OffsetRemoval(topics, checks.classic()).topicsRead(group).or(topic -> !known.contains(topic));
+        return recent.including(group, new OffsetRemoval(topics, checks.classic()).topicsRead(group))
+                .or(topic -> !known.contains(topic));
     }
 
     private boolean isStableGroupOfConsumers(Group group) {

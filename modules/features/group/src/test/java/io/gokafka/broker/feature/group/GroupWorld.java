@@ -63,6 +63,7 @@ final class GroupWorld {
     FeatureLevel level = FeatureLevel.NEWEST;
     private GroupCoordinator coordinator;
     private int ids;
+    private long movedMillis;
     private Instant now = Instant.parse("2025-01-01T00:00:00Z");
 
     /** With sessions that are shorter than usual, as time passes in small steps. */
@@ -92,6 +93,12 @@ final class GroupWorld {
             now = next.isBefore(end) ? next : end;
             coordinator.tick().join();
         }
+    }
+
+    /** Moves the time of day, and not the steady clock. */
+    void moveTimeOfDay(Duration span) {
+        jump(span);
+        movedMillis += span.toMillis();
     }
 
     /** Lets time pass without a tick. */
@@ -194,7 +201,7 @@ final class GroupWorld {
     }
 
     private GroupCoordinator newCoordinator(MapTopics known) {
-        CoordinatorClock clock = new CoordinatorClock(() -> now, () -> millis() * 1_000_000);
+        CoordinatorClock clock = new CoordinatorClock(() -> now, () -> (millis() - movedMillis) * 1_000_000);
         Transactions transactions = new Transactions(
                 OFFSETS,
                 (transaction, producer, partition) -> check.check(transaction, producer, partition),
