@@ -28,7 +28,6 @@ import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +59,7 @@ class UnsecuredKafkaIT {
                 SecurityDisabledException.class,
                 admin.describeAcls(AclBindingFilter.ANY).values());
         fails(
-                UnsupportedVersionException.class,
+                SecurityDisabledException.class,
                 admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                                 "ann", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
                         .all());
