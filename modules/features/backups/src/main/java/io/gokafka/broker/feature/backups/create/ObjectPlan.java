@@ -10,6 +10,9 @@ final class ObjectPlan {
     /** So many small objects are replaced by one, or a quiet partition would add an object to the list with each backup for ever. */
     private static final int MERGED_OBJECTS = 24;
 
+    /** Fewer objects of a small log are not worth a new upload. */
+    private static final int FEW_OBJECTS = 8;
+
     private static final long SMALL_BYTES = LogContent.MAX_BATCH_BYTES;
 
     private ObjectPlan() {}
@@ -24,10 +27,14 @@ final class ObjectPlan {
                 || !mayGoOnAt(live.getLast().end(), log)) {
             return List.of();
         }
-        if (LogObject.bytesOf(live) > 2 * log.bytes() + 2 * SMALL_BYTES) {
+        boolean isCompacted = log.tombstonesBelow() > 0;
+        long margin = isCompacted && live.size() >= FEW_OBJECTS ? 0 : 2 * SMALL_BYTES;
+        if (LogObject.bytesOf(live) > 2 * log.bytes() + margin) {
             return List.of(); // compaction has removed most of what the objects hold
         }
-        return withoutSmallEnd(live, log);
+        List<LogObject> merged = withoutSmallEnd(live, log);
+        // Objects below the removed tombstones cannot be merged. Only an upload of the whole log replaces them.
+        return isCompacted && merged.size() >= MERGED_OBJECTS * (1 + log.bytes() / SMALL_BYTES) ? List.of() : merged;
     }
 
     /** The objects may hold a value whose tombstone, or a transaction whose marker, compaction has removed before a backup had it. */

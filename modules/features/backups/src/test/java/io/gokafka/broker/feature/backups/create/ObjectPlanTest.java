@@ -70,4 +70,19 @@ final class ObjectPlanTest {
         }
         assertTrue(uploaded < 12 * 100L * backups, "uploaded: " + uploaded);
     }
+
+    @Test
+    void theSmallObjectsOfACompactedLogDoNotPileUp() {
+        assertEquals(
+                7, ObjectPlan.kept(objects(7, 100), log(0, 80, 60, 200, true)).size());
+        assertEquals(List.of(), ObjectPlan.kept(objects(8, 100), log(0, 90, 70, 200, true)), "the same keys");
+        assertEquals(
+                23,
+                ObjectPlan.kept(objects(23, 100), log(0, 240, 220, 2_400, true)).size());
+        assertEquals(List.of(), ObjectPlan.kept(objects(24, 100), log(0, 250, 230, 2_500, true)), "new keys");
+        assertEquals(
+                24,
+                ObjectPlan.kept(objects(24, 8 * MIB), log(0, 250, 230, 200L * MIB, true))
+                        .size());
+    }
 }
