@@ -1,6 +1,7 @@
 package io.gokafka.distribution.kafka;
 
 import io.gokafka.api.HostPort;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -38,7 +39,8 @@ final class RawConnection implements AutoCloseable {
     RawConnection(Socket socket) throws IOException {
         this.socket = socket;
         socket.setSoTimeout(30_000);
-        out = new DataOutputStream(socket.getOutputStream());
+        // A request in several writes would wait 40 ms for the acknowledgement of its first part.
+        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         in = new DataInputStream(socket.getInputStream());
     }
 
