@@ -100,7 +100,7 @@ class GrpcFuzzTest {
     }
 
     private static Mapping<?, ?, ?, ?> mapping(byte[] input) {
-        return Mappings.ALL.get(input.length == 0 ? 0 : Math.floorMod(input[0], Mappings.ALL.size()));
+        return Mappings.ALL.get(input.length == 0 ? 0 : Byte.toUnsignedInt(input[0]) % Mappings.ALL.size());
     }
 
     private static InputStream message(byte[] input) {
