@@ -14,7 +14,7 @@ public enum Figure {
     /** Files and folders of tiered storage. */
     TIERED_OBJECTS("tiered objects", 15),
     /** The other files and folders of the store. The small objects of a compacted partition are replaced once there are 8. */
-    BACKUP_OBJECTS("backup objects", 20),
+    BACKUP_OBJECTS("backup objects", 30),
     /** The sum of all brokers, as series move with their leaders. Without the lines of requests, which come with the first request of a kind. */
     METRIC_LINES("metric lines", 30),
     /** What the killed broker has read until it was ready again, its own classes and its journal included. */
