@@ -376,6 +376,11 @@
       </dependency>
       <dependency>
         <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-schedule</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
         <artifactId>gokafka-feature-validation</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-schedule</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-feature-validation</artifactId>
     </dependency>
     <dependency>

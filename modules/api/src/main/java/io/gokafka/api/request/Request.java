@@ -62,6 +62,8 @@ public sealed interface Request<R extends Response>
                 DescribeProducers,
                 DescribeQueues,
                 FindHiddenReaders,
+                ListSchedules,
+                CancelSchedule,
                 DescribeQuotas,
                 DescribeReplicas,
                 DescribeRestoredLogs,

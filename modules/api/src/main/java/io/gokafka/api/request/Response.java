@@ -61,6 +61,8 @@ public sealed interface Response
                 DescribeProducers.Result,
                 DescribeQueues.Result,
                 FindHiddenReaders.Result,
+                ListSchedules.Result,
+                CancelSchedule.Result,
                 DescribeQuotas.Result,
                 DescribeReplicas.Result,
                 DescribeRestoredLogs.Result,

@@ -5,6 +5,7 @@ import io.gokafka.api.request.QueueFigures;
 import io.gokafka.broker.http.Exposition;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A feature's metrics on the page {@code /metrics}.
@@ -22,6 +23,11 @@ public interface FeatureMetrics {
      * @param time of the survey, in milliseconds since 1970
      * @param status empty before the first survey
      * @param queues the partitions of the share groups that this page tells of
+     * @param hidesTopic whether the reader must not see a topic of a name
      */
-    record Surveyed(long time, Optional<DescribeStatus.Result> status, List<QueueFigures> queues) {}
+    record Surveyed(
+            long time,
+            Optional<DescribeStatus.Result> status,
+            List<QueueFigures> queues,
+            Predicate<String> hidesTopic) {}
 }

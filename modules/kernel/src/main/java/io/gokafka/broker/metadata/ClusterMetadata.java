@@ -361,9 +361,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     /** See {@link TopicDecisions#addPartitions}. */
     public CompletableFuture<CreatePartitions.Result> addPartitions(CreatePartitions request) {
         return decide(state -> {
-            state.view()
-                    .topic(request.topic())
-                    .ifPresent(topic -> TopicGuards.checkChange(state.view(), topic, "its partitions"));
+            state.view().topic(request.topic()).ifPresent(topic -> TopicGuards.checkAddPartitions(state.view(), topic));
             return OperatorPlacements.add(
                     state, request, TopicDecisions.addPartitions(state, request, consensus.reachable()));
         });

@@ -55,7 +55,7 @@ final class ConfigDecisions {
                                     state.view().brokerConfigs().under(configs, Optional.empty())));
             }
         }
-        check(configs, state.view());
+        check(topic.name(), configs, state.view());
         TieringRules.checkChange(topic.configs(), configs, hasStore);
         checkNewValues(topic.configs(), configs, state.view().brokerConfigs(), usual);
         Stream.concat(configs.keySet().stream(), topic.configs().keySet().stream())
@@ -89,10 +89,10 @@ final class ConfigDecisions {
     }
 
     /** Refuses the settings of a topic that are wrong, or that a broker of the cluster may not know. */
-    static void check(Map<String, String> configs, ClusterImage image) {
+    static void check(String topic, Map<String, String> configs, ClusterImage image) {
         check(configs, image.level());
         checkWithDefaults(configs, image.brokerConfigs());
-        TopicGuards.checkSettings(image, configs);
+        TopicGuards.checkSettings(image, topic, configs);
         if (Boolean.parseBoolean(
                 configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip())) {
             checkDeadLettersFit(

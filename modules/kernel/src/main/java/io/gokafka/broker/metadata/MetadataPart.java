@@ -73,6 +73,14 @@ public interface MetadataPart {
     /** Refuses the settings of a new or a changed topic. Each value is well-formed. */
     default void checkSettings(ClusterImage image, Map<String, String> configs) {}
 
+    /** The same for rules that need the topic's name, or its settings before the change. The image lacks a new topic. */
+    default void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {
+        checkSettings(image, configs);
+    }
+
+    /** Refuses the partitions that a client adds to a topic. */
+    default void checkAddPartitions(ClusterImage image, ClusterImage.Topic topic) {}
+
     /** Refuses a client's change of a topic's partitions, or of a setting that copies take from their source. {@code what} names that change. */
     default void checkChange(ClusterImage image, ClusterImage.Topic topic, String what) {}
 

@@ -38,7 +38,7 @@ final class TopicDecisions {
         int factor = request.assignments().isEmpty()
                 ? factor(request, defaults)
                 : replicas.getFirst().size();
-        ConfigDecisions.check(request.configs(), image);
+        ConfigDecisions.check(request.name(), request.configs(), image);
         TopicCreated topic =
                 new TopicCreated(request.name(), TopicIds.create(request.name()), factor, request.configs(), replicas);
         return request.validateOnly() ? Decision.unchanged(topic) : decision(List.of(topic), topic);

@@ -20,8 +20,13 @@ final class TopicGuards {
         MetadataParts.INSTALLED.forEach(part -> part.checkCreate(image, topic));
     }
 
-    static void checkSettings(ClusterImage image, Map<String, String> configs) {
-        MetadataParts.INSTALLED.forEach(part -> part.checkSettings(image, configs));
+    static void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {
+        MetadataParts.INSTALLED.forEach(part -> part.checkSettings(image, topic, configs));
+    }
+
+    static void checkAddPartitions(ClusterImage image, ClusterImage.Topic topic) {
+        checkChange(image, topic, "its partitions");
+        MetadataParts.INSTALLED.forEach(part -> part.checkAddPartitions(image, topic));
     }
 
     /** Refuses a client's change of something that a copy takes from its source. */

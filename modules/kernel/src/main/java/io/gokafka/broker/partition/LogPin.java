@@ -133,16 +133,23 @@ public final class LogPin implements AutoCloseable {
             throw lost("offset " + from + " is not pinned");
         }
         keepFrom(from);
-        if (from < moment.tombstonesBelow() && !stopsCompaction) {
+        if (from < moment.tombstonesBelow()) {
             // Else a value could be read before its removal, and its tombstone after the removal.
-            stopsCompaction = true;
-            compaction.awaitRound();
+            stopCompaction();
         }
         Position position = batches.read(from, moment.end(), maxBytes, each);
         if (isClosed) {
             throw lost("its pin has ended");
         }
         return position;
+    }
+
+    /** Stops compaction until the pin ends, and waits for a running round to stop. */
+    public void stopCompaction() {
+        if (!stopsCompaction) {
+            stopsCompaction = true;
+            compaction.awaitRound();
+        }
     }
 
     /** About the largest batch that a read from an offset may hold: the first batch, or what the topic allows. Blocks. */

@@ -167,6 +167,11 @@ public final class Partition implements HostedPartition, TopicLog {
     }
 
     @Override
+    public long tombstonesBelow() {
+        return tracker.compactionMark().tombstonesBelow();
+    }
+
+    @Override
     public TopicConfig config() {
         return config;
     }

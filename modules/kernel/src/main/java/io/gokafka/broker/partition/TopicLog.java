@@ -15,6 +15,9 @@ public interface TopicLog extends LocalPartition {
     /** Keeps the leader's present records from deletion and compaction. The caller closes the pin. */
     LogPin pin();
 
+    /** Compaction may have removed tombstones below this offset; cheap. A reader that was below this offset may have missed a deletion. */
+    long tombstonesBelow();
+
     /** For the owner of a read-only copy. */
     CopyWriter copy();
 

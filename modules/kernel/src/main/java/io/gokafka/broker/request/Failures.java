@@ -120,7 +120,7 @@ public final class Failures {
     }
 
     /** A failure that sends the client to the leader, if one is known. */
-    RequestException notLeader(Optional<BrokerId> leader) {
+    public RequestException notLeader(Optional<BrokerId> leader) {
         Optional<BrokerInfo> info = leader.flatMap(directory::broker);
         return info.map(b -> new Failure(ErrorCode.NOT_LEADER, "broker '" + b.id() + "' leads the partition", info))
                 .orElseGet(() -> Failure.of(

@@ -31,6 +31,11 @@ public interface BrokerClock extends InstantSource {
         return millis();
     }
 
+    /** As {@link #reachedMillis}, without the seconds by which this machine's clock may be ahead and still count as right. */
+    default long strictlyReachedMillis() {
+        return reachedMillis();
+    }
+
     /** The machine's time while a jump of the machine's clock is yet to be compared with the other brokers; otherwise {@link #millis}. */
     default long millisAfterJump() {
         return millis();

@@ -26,10 +26,8 @@ public record ClockComparison(
         if (others.isEmpty() && silent == 0) {
             return TimeEstimate.exactly(Basis.ALONE, own);
         }
-        long[] clocks = LongStream.concat(LongStream.of(own), others.stream().mapToLong(Long::longValue))
-                .sorted()
-                .toArray();
-        int majority = (clocks.length + silent) / 2 + 1;
+        long[] clocks = sortedClocks();
+        int majority = majority();
         if (clocks.length < majority) {
             return kept(before, Long.MIN_VALUE, Long.MAX_VALUE).orElseGet(() -> ofMinority(before, clocks));
         }
@@ -42,6 +40,25 @@ public record ClockComparison(
         }
         return kept(before, earliest - TOLERANCE, latest + TOLERANCE)
                 .orElseGet(() -> new TimeEstimate(Basis.UNCONFIRMED, earliest, latest));
+    }
+
+    /** The decided time, or a slightly earlier time that a majority of the clocks has reached. */
+    long reached(TimeEstimate decided) {
+        long[] clocks = sortedClocks();
+        long ofMajority = clocks[Math.max(0, clocks.length - majority())];
+        return decided.earliest() - ofMajority <= TOLERANCE
+                ? Math.min(decided.earliest(), ofMajority)
+                : decided.earliest();
+    }
+
+    private long[] sortedClocks() {
+        return LongStream.concat(LongStream.of(own), others.stream().mapToLong(Long::longValue))
+                .sorted()
+                .toArray();
+    }
+
+    private int majority() {
+        return (1 + others.size() + silent) / 2 + 1;
     }
 
     /** Without a majority that agrees, the last confirmed time goes on by the steady clock. So the clock that has jumped loses a tie. */

@@ -33,8 +33,9 @@ public final class ClusterClock implements BrokerClock {
      *
      * @param own the {@link #machineOffset} at that comparison
      * @param skew see {@link #skew}, in milliseconds
+     * @param reached see {@link ClockComparison#reached}
      */
-    private record State(TimeEstimate estimate, long own, long skew, boolean isSingleBroker) {}
+    private record State(TimeEstimate estimate, long own, long skew, long reached, boolean isSingleBroker) {}
 
     /**
      * A clock that is yet to be compared.
@@ -44,7 +45,7 @@ public final class ClusterClock implements BrokerClock {
     public ClusterClock(InstantSource machine, LongSupplier nanos) {
         this.machine = machine;
         this.nanos = nanos;
-        this.state = new State(TimeEstimate.exactly(Basis.NONE, 0), 0, 0, false);
+        this.state = new State(TimeEstimate.exactly(Basis.NONE, 0), 0, 0, 0, false);
     }
 
     @Override
@@ -65,6 +66,16 @@ public final class ClusterClock implements BrokerClock {
         return now.estimate().basis() == Basis.NONE
                 ? UNKNOWN
                 : read(now, now.estimate().earliest());
+    }
+
+    @Override
+    public long strictlyReachedMillis() {
+        State now = state;
+        if (now.estimate().basis() == Basis.NONE) {
+            return UNKNOWN;
+        }
+        long time = read(now, now.estimate().earliest());
+        return now.estimate().followsMachine() ? time : Math.min(time, steadyMillis() + now.reached());
     }
 
     @Override
@@ -123,7 +134,7 @@ public final class ClusterClock implements BrokerClock {
         long ownNow = machineOffset();
         long ahead = Math.max(0, Math.min(own, ownNow) - estimate.latest());
         long behind = Math.max(0, estimate.earliest() - Math.max(own, ownNow));
-        state = new State(estimate, own, ahead - behind, comparison.isOfSingleBroker());
+        state = new State(estimate, own, ahead - behind, comparison.reached(estimate), comparison.isOfSingleBroker());
         jumpIsTold.set(false);
     }
 

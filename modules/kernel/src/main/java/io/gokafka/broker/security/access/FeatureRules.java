@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The rights that the requests of features need. A request without a rule is refused.
  *
- * <p>Threading: safe for use by several threads. All rules are added before the broker listens.
+ * <p>Threading: safe for use by several threads. All rules and conditions are added before the broker serves requests.
  */
 public final class FeatureRules {
     /**
@@ -30,7 +30,19 @@ public final class FeatureRules {
         CompletableFuture<R> apply(Q request, Asker who);
     }
 
+    /**
+     * A further condition for a request. Called before the request's rule, on the broker that the client has asked.
+     *
+     * @param <Q> the request
+     */
+    @FunctionalInterface
+    public interface Condition<Q> {
+        /** Returns the request for the rule, or refuses by a {@link RequestException}. */
+        Q check(Q request, Asker who);
+    }
+
     private final Map<Class<?>, Rule<?, ?>> rules = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Condition<?>> conditions = new ConcurrentHashMap<>();
 
     /** Adds a rule; throws {@link IllegalStateException} when the kind has a rule already. */
     public <Q extends Request<R>, R extends Response> void add(Class<Q> kind, Rule<Q, R> rule) {
@@ -46,5 +58,18 @@ public final class FeatureRules {
             throw MissingFeature.ofRequest(request.getClass().getSimpleName());
         }
         return rule.apply(request, who);
+    }
+
+    /** Adds a condition to a kind of request, also to one of the kernel. Throws {@link IllegalStateException} when the kind has a condition already. */
+    public <Q extends Request<?>> void addCondition(Class<Q> kind, Condition<Q> condition) {
+        if (conditions.putIfAbsent(kind, condition) != null) {
+            throw new IllegalStateException(kind.getSimpleName() + " has two conditions");
+        }
+    }
+
+    @SuppressWarnings("unchecked") // addCondition() pairs each kind with a condition of its type
+    <Q extends Request<?>> Q checkCondition(Q request, Asker who) {
+        Condition<Q> condition = (Condition<Q>) conditions.get(request.getClass());
+        return condition == null ? request : condition.check(request, who);
     }
 }

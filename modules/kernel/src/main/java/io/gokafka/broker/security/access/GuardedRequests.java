@@ -55,8 +55,8 @@ public final class GuardedRequests implements Requests {
         try {
             checkState(request, context.session());
             RequestContext client = mayBeBroker ? context : asClient(context);
-            return (CompletableFuture<R>)
-                    rules.apply(request, new Asker(client, request.getClass().getSimpleName(), authorizer, broker));
+            Asker who = new Asker(client, request.getClass().getSimpleName(), authorizer, broker);
+            return (CompletableFuture<R>) rules.apply(rules.features().checkCondition(request, who), who);
         } catch (RequestException e) {
             return CompletableFuture.failedFuture(e);
         }

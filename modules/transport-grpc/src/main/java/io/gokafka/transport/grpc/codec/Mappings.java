@@ -18,6 +18,7 @@ import io.gokafka.transport.grpc.proto.ListOffsetsResponse;
 import io.gokafka.transport.grpc.proto.LogGrpc;
 import io.gokafka.transport.grpc.proto.MonitoringGrpc;
 import io.gokafka.transport.grpc.proto.QueuesGrpc;
+import io.gokafka.transport.grpc.proto.SchedulesGrpc;
 import io.gokafka.transport.grpc.proto.SchemasGrpc;
 import io.gokafka.transport.grpc.proto.SecurityGrpc;
 import io.gokafka.transport.grpc.proto.TieringGrpc;
@@ -50,6 +51,7 @@ public final class Mappings {
     static final List<ServiceDescriptor> SERVICES = List.of(
             BackupsGrpc.getServiceDescriptor(),
             TieringGrpc.getServiceDescriptor(),
+            SchedulesGrpc.getServiceDescriptor(),
             BalanceGrpc.getServiceDescriptor(),
             ClusterGrpc.getServiceDescriptor(),
             GroupsGrpc.getServiceDescriptor(),

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.backups.restore;
 
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -128,6 +129,10 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
     /** The request that creates a topic in a cluster. A cluster without a store keeps all records of a tiered topic on its disks. */
     CreateTopic creation(Point.Topic topic, ClusterImage image, boolean hasStore) {
         Map<String, String> configs = configs(topic, image.brokerConfigs().cluster());
+        if (!nameOf(topic).equals(topic.name())
+                && ScheduledRecords.targetOf(configs).isPresent()) {
+            configs.put(ScheduledRecords.PAUSED, "true"); // the original delivers the same records
+        }
         if (!hasStore) {
             configs.remove(Tiering.ENABLE);
         }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.links.control;
 
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.ErrorCode;
@@ -180,6 +181,10 @@ final class LinkDecisions {
     /** The {@code id} is that of the promotion, if the request begins one. */
     static List<ClusterRecord> promote(ClusterImage image, PromoteTopics request, UUID id) {
         List<CopySet> copies = promoted(image, request);
+        if (request.mode() != PromoteTopics.Mode.CANCEL) {
+            ScheduleCopies.checkPromotedTogether(
+                    image, known(image, request.link()).id(), copies);
+        }
         boolean isPaused = known(image, request.link()).isPaused();
         List<ClusterRecord> changes = new ArrayList<>();
         for (CopySet copy : copies) {
@@ -319,6 +324,9 @@ final class LinkDecisions {
         }
         TopicConfig.check(configs, true);
         DelayRules.check(configs, image.level());
+        if (ScheduledRecords.targetOf(configs).isPresent()) {
+            image.level().require(FeatureLevel.GUARDS, "schedule topics");
+        }
         return DelayRules.configure(topic.get(), configs, image.level(), usual, now);
     }
 }

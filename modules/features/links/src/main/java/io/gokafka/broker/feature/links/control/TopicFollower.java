@@ -4,6 +4,7 @@ import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
@@ -78,6 +79,9 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
                         Objects.requireNonNull(settings.get(topic.name())).value();
                 followed.leftOut()
                         .addAll(CopiedSettings.of(own, hasSchemas, canTier()).findings(topic.name()));
+                if (cluster.kernel().security().authorizer().mode() != SecurityMode.OFF) {
+                    ScheduleCopies.checkTarget(cluster.image(), link, own.effective());
+                }
                 Copy copy = copies.get(topic.name());
                 if (copy == null) {
                     create(link, topic, own, hasSchemas);

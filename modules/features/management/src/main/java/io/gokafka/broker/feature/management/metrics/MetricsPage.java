@@ -63,7 +63,8 @@ public record MetricsPage(
                 survey.queues().groups().values().stream()
                         .filter(group -> whole || group.coordinator().equals(self))
                         .flatMap(group -> group.partitions().stream())
-                        .toList());
+                        .toList(),
+                denials::hidesTopic);
         features.forEach(feature -> feature.writeTo(out, surveyed));
         ExporterMetrics exporter = new ExporterMetrics(out);
         exporter.groups(survey.groups().values().stream()

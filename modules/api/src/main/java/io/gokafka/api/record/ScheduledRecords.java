@@ -1,0 +1,102 @@
+package io.gokafka.api.record;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The settings of a schedule topic, and the headers of its records. Pure. */
+public final class ScheduledRecords {
+    /** The topic setting that makes a schedule topic. The value names the topic that gets the records. */
+    public static final String TARGET = "schedule.target";
+
+    /** The topic setting that holds all deliveries back while its value is {@code true}. */
+    public static final String PAUSED = "schedule.paused";
+
+    /** The topic setting in which the broker notes who has chosen the target. */
+    public static final String OWNER = "schedule.owner";
+
+    /** The header with a record's due time; see {@link #parseTime}. */
+    public static final String DELIVER_AT = "deliver-at";
+
+    /** The header with the key of the delivered record. Without this header, the record keeps its key. */
+    public static final String DELIVER_KEY = "deliver-key";
+
+    /** In 1973 as milliseconds, and in the year 5138 as seconds. */
+    private static final long MIN_MILLIS = 100_000_000_000L;
+
+    private static final int MAX_DIGITS = 18;
+    private static final int MAX_LENGTH = 100;
+    private static final String ALLOWED =
+            ": write a time with a zone, such as 2027-03-01T09:00:00Z, or whole milliseconds since 1970, as text";
+    private static final Pattern WITHOUT_ZONE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ][\\d:.]+)?");
+    private static final Pattern SECONDS = Pattern.compile("\\d{1,11}(\\.\\d+)?");
+    private static final DateTimeFormatter WITH_ZONE = new DateTimeFormatterBuilder()
+            .parseCaseInsensitive()
+            .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+            .parseLenient()
+            .appendOffset("+HH", "Z")
+            .parseStrict()
+            .optionalStart()
+            .appendLiteral('[')
+            .appendZoneRegionId()
+            .appendLiteral(']')
+            .toFormatter(Locale.ROOT)
+            .withResolverStyle(ResolverStyle.STRICT);
+
+    private ScheduledRecords() {}
+
+    /** The target in a topic's settings; empty for a topic that is no schedule topic. */
+    public static Optional<String> targetOf(Map<String, String> configs) {
+        return Optional.ofNullable(configs.get(TARGET)).map(String::strip).filter(target -> !target.isEmpty());
+    }
+
+    /** The header that schedules a record for a time. */
+    public static Header deliverAt(Instant time) {
+        return Header.of(DELIVER_AT, time.toString());
+    }
+
+    /**
+     * Reads a due time: ISO 8601 with an offset from UTC, or milliseconds since 1970.
+     *
+     * @return milliseconds since 1970, rounded up; 0 for an earlier time
+     * @throws IllegalArgumentException with the cause and the allowed forms, without the text itself
+     */
+    public static long parseTime(String text) {
+        String time = text.length() > MAX_LENGTH ? "" : text.strip();
+        try {
+            if (!isNumber(time)) {
+                Instant due = WITH_ZONE.parse(time.replace(' ', 'T'), Instant::from);
+                return Math.max(0, due.plusMillis(1).minusNanos(1).toEpochMilli());
+            }
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new IllegalArgumentException(cause(time) + ALLOWED, e);
+        }
+        long millis = Long.parseLong(time);
+        if (millis < MIN_MILLIS) {
+            throw new IllegalArgumentException(cause(time) + ALLOWED);
+        }
+        return millis;
+    }
+
+    private static boolean isNumber(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return !text.isEmpty() && text.length() <= MAX_DIGITS;
+    }
+
+    private static String cause(String time) {
+        if (SECONDS.matcher(time).matches()) {
+            return "the time seems to be in seconds";
+        }
+        return WITHOUT_ZONE.matcher(time).matches() ? "the time has no zone" : "the time cannot be read";
+    }
+}

@@ -1,0 +1,52 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.broker.feature.links.metadata.LinkRecord.LinkSet;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.text.Printable;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The rules for the copies of schedule topics. Pure. A refusal is a {@link RequestException}. */
+final class ScheduleCopies {
+    private ScheduleCopies() {}
+
+    /** For a secured cluster: the source's users must not choose a topic of this cluster as a target. */
+    static void checkTarget(ClusterImage image, LinkSet link, Map<String, String> configs) {
+        ScheduledRecords.targetOf(configs).ifPresent(target -> {
+            boolean isOfLink = image.topic(target)
+                    .map(topic -> image.copies()
+                            .find(topic.id())
+                            .filter(copy -> copy.owner().equals(link.id()))
+                            .isPresent())
+                    .orElseGet(() -> NamePatterns.namesOf(link.scope()).test(target));
+            if (!isOfLink) {
+                throw LinkErrors.invalid("the topic delivers to '" + Printable.text(target)
+                        + "', which the link does not copy: add the target to the link, or exclude the schedule topic");
+            }
+        });
+    }
+
+    /** A delivery changes both topics. A topic that the link copied for longer would have lost or repeated records. */
+    static void checkPromotedTogether(ClusterImage image, UUID link, List<CopySet> promoted) {
+        Set<String> named = promoted.stream().map(CopySet::name).collect(Collectors.toSet());
+        Set<String> copying = image.copies().ownedBy(link).stream()
+                .filter(copy -> copy.state().isCopying())
+                .map(CopySet::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (String topic : copying) {
+            image.topic(topic)
+                    .flatMap(found -> ScheduledRecords.targetOf(found.configs()))
+                    .filter(target -> copying.contains(target) && named.contains(target) != named.contains(topic))
+                    .ifPresent(target -> {
+                        throw LinkErrors.invalid("schedule topic '" + topic + "' delivers to '" + target
+                                + "': promote both topics in one command, so that no record is lost or repeated");
+                    });
+        }
+    }
+}

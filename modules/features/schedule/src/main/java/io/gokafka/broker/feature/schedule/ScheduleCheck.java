@@ -1,0 +1,70 @@
+package io.gokafka.broker.feature.schedule;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.schedule.delivery.DeliveryServices;
+import io.gokafka.broker.feature.schedule.delivery.Schedulers;
+import io.gokafka.broker.feature.schedule.topic.ScheduleRules;
+import io.gokafka.broker.feature.schedule.topic.Target;
+import io.gokafka.broker.limit.StateLimit;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.AppendCheck;
+import io.gokafka.broker.partition.Decompression;
+import io.gokafka.broker.topic.TopicConfig;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** Checks the batches of schedule topics. Safe for use by several threads. */
+final class ScheduleCheck implements AppendCheck {
+
+    /** Short, because a large compressed batch is checked on a thread that all topics share. */
+    private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(2);
+
+    private final DeliveryServices services;
+    private final Schedulers schedulers;
+    private final StateLimit limit;
+    private final RecentRefusals refusals;
+
+    ScheduleCheck(DeliveryServices services, Schedulers schedulers, StateLimit limit, RecentRefusals refusals) {
+        this.refusals = refusals;
+        this.services = services;
+        this.schedulers = schedulers;
+        this.limit = limit;
+    }
+
+    @Override
+    public void check(TopicPartition partition, TopicConfig config, RecordBatch batch, Duration timeout) {
+        ClusterImage image = services.kernel().metadata().image();
+        ClusterImage.Topic topic = image.topic(partition.topic())
+                .orElseThrow(() ->
+                        new RequestException(ErrorCode.UNKNOWN_TOPIC, "topic '" + partition.topic() + "' was deleted"));
+        ScheduleRules rules = new ScheduleRules(
+                partition,
+                topic.partitionCount(),
+                services.targets().find(image, topic.configs()),
+                services.kernel().clock().millis(),
+                Collections.min(List.of(timeout, REGISTRY_TIMEOUT)));
+
+        try {
+            int schedules = Decompression.withRecords(batch, rules::check);
+            if (schedules > 0
+                    && !schedulers
+                            .require(topic, partition.partition())
+                            .waiting()
+                            .admits(batch, schedules)) {
+                throw limit.refusal(ErrorCode.STATE_LIMIT_REACHED, "new keys in " + partition);
+            }
+        } catch (RequestException e) {
+            if (Target.REFUSALS.contains(e.code())) {
+                refusals.note(partition, e);
+            }
+            throw e;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is shutting down; try again");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.gokafka.broker.feature.schedule;
+
+import io.gokafka.broker.extension.FeatureMetrics;
+import io.gokafka.broker.feature.schedule.delivery.ScheduleStatus;
+import io.gokafka.broker.feature.schedule.delivery.Schedulers;
+import io.gokafka.broker.http.Exposition;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The metrics and the warnings about the partitions that this broker leads. Safe for use by several threads; nothing waits. */
+record ScheduleReports(Schedulers schedulers) implements FeatureMetrics {
+    @Override
+    public void writeTo(Exposition out, Surveyed cluster) {
+        Map<String, List<ScheduleStatus>> topics = schedulers.statuses().stream()
+                .filter(status -> !cluster.hidesTopic().test(status.partition().topic()))
+                .collect(
+                        Collectors.groupingBy(status -> status.partition().topic(), TreeMap::new, Collectors.toList()));
+        out.gauge("gokafka_schedules_waiting", "Scheduled records that wait in the partitions that this broker leads.");
+        topics.forEach((topic, all) ->
+                out.add(all.stream().mapToLong(ScheduleStatus::waiting).sum(), "topic", topic));
+        out.gauge(
+                "gokafka_schedules_lateness_seconds",
+                "For how long the earliest waiting record has been due. 0 in a mirror topic.");
+        topics.forEach((topic, all) -> out.add(
+                all.stream()
+                                .mapToLong(status -> status.lateness().toMillis())
+                                .max()
+                                .orElseThrow()
+                        / 1000.0,
+                "topic",
+                topic));
+        out.gauge(
+                "gokafka_schedules_blocked",
+                "1 while records wait for an operator, as for a missing or denied target.");
+        topics.forEach(
+                (topic, all) -> out.add(all.stream().anyMatch(ScheduleStatus::isBlocked) ? 1 : 0, "topic", topic));
+        out.counter(
+                "gokafka_schedules_delivered_total",
+                "Scheduled records that this broker has delivered since its election.");
+        topics.forEach((topic, all) -> all.forEach(status -> out.add(
+                status.delivered(),
+                "topic",
+                topic,
+                "partition",
+                Integer.toString(status.partition().partition()))));
+    }
+
+    /** Names no topic, because the reader may lack the right to see the topic. */
+    List<String> warnings() {
+        return schedulers.statuses().stream().anyMatch(ScheduleStatus::isBlocked)
+                ? List.of(
+                        "Scheduled records cannot be delivered. 'gokafka schedules list' shows the topics and the causes.")
+                : List.of();
+    }
+}

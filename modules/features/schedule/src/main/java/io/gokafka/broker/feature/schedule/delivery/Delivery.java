@@ -1,0 +1,191 @@
+package io.gokafka.broker.feature.schedule.delivery;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.schedule.index.ScheduleLog;
+import io.gokafka.broker.feature.schedule.index.Waiting;
+import io.gokafka.broker.feature.schedule.index.WaitingRecords;
+import io.gokafka.broker.feature.schedule.topic.ScheduleHeaders;
+import io.gokafka.broker.feature.schedule.topic.Target;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.TopicLog;
+import io.gokafka.broker.request.ClusterDirectory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Delivers due records of one partition. One transaction appends the records' tombstones to the schedule topic, and the records to the target.
+ *
+ * <p>Threading: for the scheduler's thread, except for {@link #refusal} and {@link #step}; blocks. Errors: {@link RequestException}, and the records still wait.
+ */
+final class Delivery {
+    private static final System.Logger LOG = System.getLogger(Delivery.class.getName());
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(1);
+
+    private final DeliveryServices services;
+    private final ScheduleLog log;
+    private final WaitingRecords waiting;
+    private final DeliveryProducer producer;
+    private final AtomicLong step = new AtomicLong();
+    private volatile String refusal = "";
+
+    Delivery(DeliveryServices services, ScheduleLog log, WaitingRecords waiting, DeliveryProducer producer) {
+        this.services = services;
+        this.log = log;
+        this.waiting = waiting;
+        this.producer = producer;
+    }
+
+    /** Why a record was last refused. */
+    String refusal() {
+        return refusal;
+    }
+
+    /** Counts the beginnings and the ends of deliveries, and so is odd during a delivery. */
+    long step() {
+        return step.get();
+    }
+
+    /** Delivers those records that the target takes, and that no client moves or cancels first. Returns their number. */
+    int deliver(ClusterImage.Topic schedules, Target target, List<Waiting> due) throws InterruptedException {
+        step.incrementAndGet();
+        try (var _ = services.reserve(due)) {
+            Map<Long, Record> content = log.load(due);
+            List<Waiting> records = accepted(waiting.unchanged(due), content, target);
+            while (!records.isEmpty()) {
+                List<Waiting> unchanged = attempt(schedules, target, records, content);
+                if (unchanged.size() == records.size()) {
+                    break;
+                }
+                records = unchanged;
+            }
+            return records.size();
+        } catch (RequestException e) {
+            if (due.size() > 1 || !Target.REFUSALS.contains(e.code())) {
+                throw e;
+            }
+            refuse(due.getFirst(), e);
+            return 0;
+        } finally {
+            step.incrementAndGet();
+        }
+    }
+
+    /** Checks before the transaction what can be known here, so that the target gets no aborted records. */
+    private List<Waiting> accepted(List<Waiting> due, Map<Long, Record> content, Target target) {
+        List<Waiting> accepted = new ArrayList<>();
+        BitSet partitions = new BitSet();
+        for (Waiting record : due) {
+            try {
+                Record delivered = ScheduleHeaders.delivered(contentOf(record, content));
+                target.check(delivered, TIMEOUT);
+                partitions.set(target.partitionOf(delivered));
+                accepted.add(record);
+            } catch (RequestException e) {
+                if (!Target.REFUSALS.contains(e.code())) {
+                    throw e;
+                }
+                refuse(record, e);
+            }
+        }
+        partitions.stream()
+                .forEach(partition ->
+                        requireLeader(new TopicPartition(target.topic().name(), partition)));
+        return accepted;
+    }
+
+    private void requireLeader(TopicPartition partition) {
+        ClusterDirectory directory = services.kernel().directory();
+        if (directory
+                .leader(partition.topic(), partition.partition())
+                .filter(directory::isReachable)
+                .isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.NO_LEADER, "the target's partition " + partition + " has no leader: start its brokers");
+        }
+    }
+
+    private void refuse(Waiting record, RequestException cause) {
+        refusal = "at offset " + record.offset() + ": " + cause.getMessage();
+        waiting.refuse(record);
+    }
+
+    /** Returns the records whose keys had no newer record before their tombstones. Commits only if those are all records. */
+    private List<Waiting> attempt(
+            ClusterImage.Topic schedules, Target target, List<Waiting> records, Map<Long, Record> content)
+            throws InterruptedException {
+        List<Record> scheduled =
+                records.stream().map(record -> contentOf(record, content)).toList();
+        ProducerIdentity transaction = producer.identity();
+        waiting.began(transaction);
+        try {
+            appendTombstones(schedules, scheduled);
+            // A tombstone after a newer record would erase a moved schedule, or deliver a cancelled one.
+            List<Waiting> unchanged = waiting.unchanged(records);
+            if (unchanged.size() < records.size()) {
+                abort(transaction);
+                return unchanged;
+            }
+            producer.send(
+                    target, scheduled.stream().map(ScheduleHeaders::delivered).toList());
+        } catch (RuntimeException e) {
+            abort(transaction);
+            throw e;
+        }
+        commit(transaction, records);
+        return records;
+    }
+
+    /** Returns when this replica can read the tombstones. */
+    private void appendTombstones(ClusterImage.Topic schedules, List<Record> records) throws InterruptedException {
+        TopicLog partition = log.log();
+        List<Record> tombstones = records.stream()
+                .map(record -> new Record(0, 0, record.key(), null, List.of()))
+                .toList();
+        long end = producer.send(
+                schedules, partition.name().partition(), partition.config().maxBatchBytes(), tombstones);
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (partition.reader().highWatermark() < end) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new RequestException(ErrorCode.NO_LEADER, "this broker leads the partition no more");
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    private void commit(ProducerIdentity transaction, List<Waiting> records) throws InterruptedException {
+        try {
+            producer.commit();
+        } catch (RuntimeException e) {
+            waiting.inDoubt(transaction);
+            throw e;
+        }
+        waiting.committed(transaction, records);
+    }
+
+    private void abort(ProducerIdentity transaction) throws InterruptedException {
+        waiting.aborted(transaction);
+        try {
+            producer.abort();
+        } catch (RequestException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the next delivery aborts the last one: {0}", e.getMessage());
+        }
+    }
+
+    private static Record contentOf(Waiting record, Map<Long, Record> content) {
+        Record found = content.get(record.offset());
+        if (found == null) {
+            throw new RequestException(
+                    ErrorCode.INVALID_RECORD, "the schedule topic has the record no more: cancel the record");
+        }
+        return found;
+    }
+}

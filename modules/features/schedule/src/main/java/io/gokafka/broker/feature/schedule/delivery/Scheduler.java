@@ -1,0 +1,230 @@
+package io.gokafka.broker.feature.schedule.delivery;
+
+import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.broker.feature.schedule.index.ScheduleLog;
+import io.gokafka.broker.feature.schedule.index.Waiting;
+import io.gokafka.broker.feature.schedule.index.WaitingRecords;
+import io.gokafka.broker.feature.schedule.topic.Target;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.MetadataAccess;
+import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.TopicLog;
+import io.gokafka.broker.thread.WakeUp;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides when the records of one partition are delivered, for as long as this broker leads the partition.
+ *
+ * <p>Threading: one virtual thread calls {@link #run}; the public methods are for any thread.
+ */
+public final class Scheduler {
+    private static final System.Logger LOG = System.getLogger(Scheduler.class.getName());
+    private static final int MAX_RECORDS = 10_000;
+
+    /** Records that become due within this time share a transaction. */
+    private static final Duration LINGER = Duration.ofMillis(20);
+
+    /** The clock and the metadata may change without a wake-up. */
+    private static final long MAX_SLEEP_MILLIS = 500;
+
+    private static final long MAX_BACKOFF_MILLIS = 2000;
+    private static final Duration RETRY_REFUSED = Duration.ofSeconds(30);
+
+    /** How long an earlier leader may take to finish its delivery. */
+    private static final Duration HANDOVER = Duration.ofSeconds(2);
+
+    /** A shorter delay is no problem for an operator. */
+    private static final long NOTABLE_MILLIS = 5000;
+
+    private final DeliveryServices services;
+    private final MetadataAccess metadata;
+    private final UUID topicId;
+    private final ScheduleLog log;
+    private final WaitingRecords waiting;
+    private final DeliveryProducer producer;
+    private final Delivery delivery;
+    private final AtomicLong delivered = new AtomicLong();
+    private volatile Optional<String> failure = Optional.empty();
+    private long backoffMillis;
+    private int maxRecords = MAX_RECORDS;
+    private Optional<Target> lastTarget = Optional.empty();
+    private long retriedRefusedNanos = System.nanoTime();
+
+    Scheduler(DeliveryServices services, ClusterImage.PartitionKey key, TopicLog partition) {
+        this.services = services;
+        this.metadata = services.kernel().metadata();
+        this.topicId = key.topic();
+        this.log = new ScheduleLog(partition, services.reads());
+        this.waiting = new WaitingRecords(log, services.budget());
+        this.producer = new DeliveryProducer(services.kernel(), partition.replica(), key);
+        this.delivery = new Delivery(services, log, waiting, producer);
+    }
+
+    /** The partition's log. */
+    public ScheduleLog log() {
+        return log;
+    }
+
+    /** The partition's waiting records. */
+    public WaitingRecords waiting() {
+        return waiting;
+    }
+
+    /** Returns a test whether any delivery has run between this call and the test. */
+    public BooleanSupplier watchDeliveries() {
+        long step = delivery.step();
+        return () -> step % 2 == 1 || delivery.step() != step || !leads();
+    }
+
+    /** The state for operators. Does not wait. */
+    public ScheduleStatus status() {
+        ClusterImage image = metadata.image();
+        WaitingRecords.Summary summary = waiting.summary();
+        long now = services.kernel().clock().millis();
+        boolean isCopy = image.copies().isReadOnly(topicId);
+        Optional<String> obstacle =
+                topicIn(image).flatMap(topic -> services.targets().obstacle(image, topic));
+        return new ScheduleStatus(
+                log.log().name(),
+                summary.waiting(),
+                delivered.get(),
+                Duration.ofMillis(isCopy ? 0 : Math.max(0, now - summary.earliestDue())),
+                obstacle.or(() -> problem(summary, now)).orElse(""),
+                isCopy);
+    }
+
+    private Optional<String> problem(WaitingRecords.Summary summary, long now) {
+        if (summary.refused() > 0) {
+            return Optional.of("the target refuses " + summary.refused() + " of the due records, such as the record "
+                    + delivery.refusal());
+        }
+        if (now - summary.earliestUnstable() > NOTABLE_MILLIS) {
+            return failure.or(
+                    () -> Optional.of(
+                            "due records wait for the end of a transaction in the schedule topic: see 'gokafka transactions list'"));
+        }
+        return failure.or(() -> Optional.of(
+                        "the leader's memory has only the earliest records, and new keys are refused: raise GOKAFKA_HEAP or schedule-max-waiting, or start the missing brokers")
+                .filter(_ -> summary.dropped() > 0));
+    }
+
+    /** Returns when this broker leads the partition no more. A delivery that has begun is finished first. */
+    void run() throws InterruptedException {
+        WakeUp change = new WakeUp();
+        Runnable onCommit = change::wake;
+        log.log().replica().highWatermark().call(onCommit);
+        try (waiting) {
+            awaitHandover(change);
+            while (leads()) {
+                change.reset();
+                long sleepMillis = roundOrBackOff();
+                long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sleepMillis);
+                if (sleepMillis > 0) {
+                    Thread.sleep(LINGER);
+                    var _ = change.await(deadline);
+                }
+            }
+        } finally {
+            log.log().replica().highWatermark().forget(onCommit);
+        }
+    }
+
+    private boolean leads() {
+        return log.log().replica().takesPart()
+                && log.log().replica().isLeaderReady()
+                && topicIn(metadata.image()).isPresent();
+    }
+
+    private void awaitHandover(WakeUp change) throws InterruptedException {
+        PartitionReader reader = log.log().reader();
+        long end = reader.highWatermark();
+        long deadline = System.nanoTime() + HANDOVER.toNanos();
+        while (reader.lastStableOffset() < end && deadline - System.nanoTime() > 0 && change.await(deadline)) {
+            change.reset();
+        }
+    }
+
+    private long roundOrBackOff() throws InterruptedException {
+        try {
+            long sleepMillis = round();
+            backoffMillis = 0;
+            failure = Optional.empty();
+            return sleepMillis;
+        } catch (RuntimeException e) {
+            String cause =
+                    services.kernel().failures().toRequestException(e).failure().message();
+            backoffMillis = Math.clamp(2 * backoffMillis, LINGER.toMillis(), MAX_BACKOFF_MILLIS);
+            if (backoffMillis == MAX_BACKOFF_MILLIS
+                    || services.kernel().clock().millis() - waiting.summary().nextDue() > NOTABLE_MILLIS) {
+                report(cause);
+            }
+            Thread.sleep(backoffMillis);
+            return 0;
+        }
+    }
+
+    private void report(String cause) {
+        if (failure.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the scheduled records of {0} wait: {1}",
+                    log.log().name(),
+                    cause);
+        }
+        failure = Optional.of("the last delivery has failed: " + cause);
+    }
+
+    /** Makes at most one delivery. Returns the milliseconds until the next round. */
+    private long round() throws InterruptedException {
+        var _ = waiting.update();
+        ClusterImage image = metadata.image();
+        Optional<ClusterImage.Topic> topic = topicIn(image)
+                .filter(_ -> metadata.isOfThisLife() && !image.copies().isReadOnly(topicId));
+        if (topic.isEmpty()) {
+            return MAX_SLEEP_MILLIS;
+        }
+        // Also without a delivery: the open transaction of an earlier leader would stop the target's readers.
+        var _ = producer.identity();
+        if (services.targets().obstacle(image, topic.get()).isPresent()) {
+            return MAX_SLEEP_MILLIS;
+        }
+        Target target = services.targets().find(image, topic.get().configs()).orElseThrow();
+        retryRefused(target);
+        long now = services.kernel().clock().strictlyReachedMillis();
+        deliver(topic.get(), target, waiting.due(now, maxRecords));
+        long nextDue = waiting.update().nextDue();
+        return nextDue <= now
+                ? 0
+                : Math.clamp(nextDue - services.kernel().clock().strictlyReachedMillis(), 1, MAX_SLEEP_MILLIS);
+    }
+
+    /** After a failure, transactions shrink. So a record that the target's leader refuses ends up alone, and little is aborted meanwhile. */
+    private void deliver(ClusterImage.Topic topic, Target target, List<Waiting> due) throws InterruptedException {
+        if (!due.isEmpty()) {
+            int afterSuccess = Math.min(MAX_RECORDS, 4 * maxRecords);
+            maxRecords = Math.max(1, due.size() / 8);
+            delivered.addAndGet(delivery.deliver(topic, target, due));
+            maxRecords = afterSuccess;
+        }
+    }
+
+    private void retryRefused(Target target) {
+        if (!lastTarget.equals(Optional.of(target))
+                || System.nanoTime() - retriedRefusedNanos > RETRY_REFUSED.toNanos()) {
+            waiting.retryRefused();
+            lastTarget = Optional.of(target);
+            retriedRefusedNanos = System.nanoTime();
+        }
+    }
+
+    private Optional<ClusterImage.Topic> topicIn(ClusterImage image) {
+        return image.topic(topicId)
+                .filter(topic -> ScheduledRecords.targetOf(topic.configs()).isPresent());
+    }
+}

@@ -1,0 +1,28 @@
+package io.gokafka.broker.feature.schedule.index;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** The 96 bits of SHA-256 that stand for a key. Among a billion waiting keys, two share a digest with a chance of 1 in 100 billion. */
+record KeyDigest(long high, int low) {
+    /** Makes digests. For one thread at a time. */
+    static final class Maker {
+        private final MessageDigest sha256;
+
+        Maker() {
+            try {
+                sha256 = MessageDigest.getInstance("SHA-256");
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("every Java has SHA-256", e);
+            }
+        }
+
+        /** Consumes the buffer. */
+        KeyDigest of(ByteBuffer key) {
+            sha256.update(key);
+            ByteBuffer bits = ByteBuffer.wrap(sha256.digest());
+            return new KeyDigest(bits.getLong(), bits.getInt());
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.gokafka.broker.feature.schedule.index;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects as many records as may be in memory together with their values. For one thread. */
+final class Page {
+    /** Exceeded only by a single record. */
+    private static final int MAX_BYTES = 2 << 20;
+
+    private final int maxRecords;
+    private final List<Waiting> records = new ArrayList<>();
+    private long bytes;
+
+    Page(int maxRecords) {
+        this.maxRecords = maxRecords;
+    }
+
+    /** Returns false, and adds nothing, when the page is full. */
+    boolean add(Waiting record) {
+        if (records.size() == maxRecords || (!records.isEmpty() && bytes + record.bytes() > MAX_BYTES)) {
+            return false;
+        }
+        bytes += record.bytes();
+        return records.add(record);
+    }
+
+    List<Waiting> records() {
+        return records;
+    }
+}

@@ -1,0 +1,180 @@
+package io.gokafka.broker.feature.schedule.index;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+
+/**
+ * The latest record of each key that waits. Does no IO; for one thread at a time.
+ *
+ * <p>An index with too many records drops the latest records. The index then has all records before its <i>horizon</i>, and gets the others by a {@link
+ * #beginRefill refill}.
+ */
+final class ScheduleIndex {
+    private static final Waiting NO_HORIZON = new Waiting(new KeyDigest(0, 0), Long.MAX_VALUE, Long.MAX_VALUE, 0);
+    private static final int HORIZON_SAMPLES = 100;
+
+    private final KeyTable keys = new KeyTable();
+    private final DueQueue ready = new DueQueue();
+
+    /** The records whose keys have a newer record beyond the last stable offset. */
+    private final DueQueue held = new DueQueue();
+
+    /** The records that the target does not take at present. */
+    private final DueQueue refused = new DueQueue();
+
+    private Waiting horizon = NO_HORIZON;
+    private long dropped;
+    private Waiting horizonBeforeRefill = NO_HORIZON;
+    private long refillEnd;
+
+    int size() {
+        return keys.size();
+    }
+
+    /** At most so many records wait beyond the horizon. */
+    long dropped() {
+        return dropped;
+    }
+
+    int refusedCount() {
+        return refused.size();
+    }
+
+    Optional<Waiting> find(KeyDigest key) {
+        return Optional.ofNullable(keys.get(key));
+    }
+
+    /** Applies a committed record with a value. */
+    void schedule(Waiting record) {
+        cancel(record.key(), record.offset());
+        // The log still has delivered records, which would fill the index before their tombstones are read.
+        boolean wasIndexed = record.offset() < refillEnd && Waiting.ORDER.compare(record, horizonBeforeRefill) < 0;
+        if (wasIndexed || keys.get(record.key()) != null) {
+            return;
+        }
+        if (Waiting.ORDER.compare(record, horizon) < 0) {
+            keys.add(record);
+            ready.add(record);
+        } else {
+            dropped++;
+        }
+    }
+
+    /** Applies a committed tombstone. */
+    void cancel(KeyDigest key, long offset) {
+        Waiting known = keys.get(key);
+        if (known != null && known.offset() < offset) {
+            remove(known);
+        }
+    }
+
+    private void remove(Waiting record) {
+        if (ready.remove(record) || held.remove(record) || refused.remove(record)) {
+            keys.remove(record);
+        }
+    }
+
+    /** Keeps a key's record from delivery until {@link #releaseHeld}. Returns whether the index has the key. */
+    boolean hold(KeyDigest key) {
+        Waiting known = keys.get(key);
+        if (known != null && (ready.remove(known) || refused.remove(known))) {
+            held.add(known);
+        }
+        return known != null;
+    }
+
+    void releaseHeld() {
+        held.moveAllTo(ready);
+    }
+
+    /** Keeps a record from delivery until {@link #releaseRefused}. */
+    void refuse(Waiting record) {
+        if (ready.remove(record)) {
+            refused.add(record);
+        }
+    }
+
+    void releaseRefused() {
+        refused.moveAllTo(ready);
+    }
+
+    boolean isReady(Waiting record) {
+        return ready.contains(record);
+    }
+
+    boolean isHeld(Waiting record) {
+        return held.contains(record);
+    }
+
+    /** The due time of the next record that may be delivered. */
+    long nextDue() {
+        return ready.earliestDue();
+    }
+
+    long earliestHeld() {
+        return held.earliestDue();
+    }
+
+    long earliestDue() {
+        return Math.min(Math.min(nextDue(), horizon.due()), Math.min(earliestHeld(), refused.earliestDue()));
+    }
+
+    /** The first records that may be delivered at a time. */
+    List<Waiting> due(long time, Page page) {
+        ready.visitWhile(record -> record.due() <= time && page.add(record));
+        return page.records();
+    }
+
+    /** The first records from a due time and an offset on, also those that may not be delivered now. */
+    List<Waiting> list(long fromTime, long fromOffset, int limit) {
+        PriorityQueue<Waiting> first = new PriorityQueue<>(Waiting.ORDER.reversed());
+        for (DueQueue queue : List.of(ready, held, refused)) {
+            for (Waiting record : queue.unordered()) {
+                if (record.compareTo(fromTime, fromOffset) >= 0
+                        && (first.size() < limit || Waiting.ORDER.compare(record, first.element()) < 0)) {
+                    first.add(record);
+                    if (first.size() > limit) {
+                        first.remove();
+                    }
+                }
+            }
+        }
+        return first.stream().sorted(Waiting.ORDER).toList();
+    }
+
+    /** Drops about the latest quarter of the ready records. Returns false when too few records are ready. */
+    boolean dropLatest() {
+        List<Waiting> all = ready.unordered();
+        if (all.size() < HORIZON_SAMPLES) {
+            return false;
+        }
+        Waiting firstDropped = IntStream.range(0, HORIZON_SAMPLES)
+                .mapToObj(i -> all.get((int) ((long) i * all.size() / HORIZON_SAMPLES)))
+                .sorted(Waiting.ORDER)
+                .toList()
+                .get(HORIZON_SAMPLES * 3 / 4);
+        List<Waiting> latest = all.stream()
+                .filter(record -> Waiting.ORDER.compare(record, firstDropped) >= 0)
+                .toList();
+        latest.reversed().forEach(this::remove);
+        dropped += latest.size();
+        horizon = Collections.min(List.of(horizon, firstDropped), Waiting.ORDER);
+        return true;
+    }
+
+    /** Whether the next record to deliver may be beyond the horizon. */
+    boolean isExhausted() {
+        return dropped > 0 && (ready.size() == 0 || nextDue() > horizon.due());
+    }
+
+    /** Prepares for getting the log's records once more, from the start. The index has applied the records below {@code end}. */
+    void beginRefill(long end) {
+        horizonBeforeRefill = horizon;
+        refillEnd = end;
+        horizon = NO_HORIZON;
+        dropped = 0;
+    }
+}

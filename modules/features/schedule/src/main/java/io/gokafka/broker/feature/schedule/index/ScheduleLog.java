@@ -1,0 +1,125 @@
+package io.gokafka.broker.feature.schedule.index;
+
+import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.AbortedTransaction;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.broker.partition.Decompression;
+import io.gokafka.broker.partition.LoadedBatches;
+import io.gokafka.broker.partition.StoredBatches;
+import io.gokafka.broker.partition.TopicLog;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads the records of a schedule topic's partition. Safe for use by several threads; blocks. Fails as {@link PartitionReader} does. */
+public record ScheduleLog(TopicLog log, MemoryBudget memory) {
+    private static final int READ_BYTES = 256 << 10;
+
+    /** Gets the records of one batch, which are valid only during the call. */
+    interface BatchVisitor {
+        void visit(RecordBatch batch, RawRecords records);
+    }
+
+    /** Reads some batches from the first offset of a batch on, without markers and aborted records. Returns the offset at which to go on. */
+    long scan(long from, Isolation isolation, BatchVisitor visitor) {
+        return read(from, READ_BYTES, isolation, visitor);
+    }
+
+    /** The content of waiting records by their offsets. A record is missing when a newer record has replaced it by compaction. */
+    public Map<Long, Record> load(List<Waiting> wanted) {
+        Deque<Waiting> rest = wanted.stream()
+                .sorted(Comparator.comparingLong(Waiting::offset))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        Map<Long, Record> found = HashMap.newHashMap(wanted.size());
+        Pace pace = new Pace();
+        while (!rest.isEmpty()) {
+            long from = rest.element().offset();
+            long next = read(
+                    from, adjacentBytes(rest), Isolation.READ_UNCOMMITTED, (_, records) -> pick(records, rest, found));
+            skipBelow(Math.max(next, from + 1), rest);
+            pace.pauseIfDue();
+        }
+        return found;
+    }
+
+    /** A read returns one batch at least. Further batches are worth reading only while their records are wanted. */
+    private static int adjacentBytes(Deque<Waiting> rest) {
+        long offset = rest.element().offset();
+        int bytes = 0;
+        for (Waiting record : rest) {
+            if (record.offset() != offset++ || bytes >= READ_BYTES) {
+                break;
+            }
+            bytes += record.bytes();
+        }
+        return Math.min(bytes, READ_BYTES);
+    }
+
+    private static void pick(RawRecords records, Deque<Waiting> rest, Map<Long, Record> found) {
+        for (RawRecord record : records) {
+            skipBelow(record.offset(), rest);
+            if (rest.isEmpty()) {
+                return;
+            }
+            if (rest.element().offset() == record.offset()) {
+                found.put(record.offset(), record.decode());
+            }
+        }
+    }
+
+    private static void skipBelow(long offset, Deque<Waiting> rest) {
+        while (!rest.isEmpty() && rest.element().offset() < offset) {
+            rest.remove();
+        }
+    }
+
+    private long read(long from, int maxBytes, Isolation isolation, BatchVisitor visitor) {
+        try (StoredBatches stored = log.reader().find(from, maxBytes, isolation);
+                LoadedBatches loaded = stored.load(memory)) {
+            AbortedBatches aborted = new AbortedBatches(stored.aborted());
+            long next = from;
+            for (RecordBatch batch : loaded.batches()) {
+                if (!aborted.includes(batch) && !batch.isControl() && batch.recordCount() > 0) {
+                    var _ = Decompression.withRecords(batch, records -> {
+                        visitor.visit(batch, records);
+                        return true;
+                    });
+                }
+                next = Math.max(next, batch.nextOffset());
+            }
+            return next;
+        }
+    }
+
+    /** Tells the aborted batches of one read. Must see each batch, in the order of the log. */
+    private static final class AbortedBatches {
+        private final PriorityQueue<AbortedTransaction> ahead =
+                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
+        private final Set<Long> producers = new HashSet<>();
+
+        AbortedBatches(List<AbortedTransaction> aborted) {
+            ahead.addAll(aborted);
+        }
+
+        boolean includes(RecordBatch batch) {
+            while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset()) {
+                producers.add(ahead.remove().producerId());
+            }
+            if (batch.isControl()) {
+                producers.remove(batch.producerId());
+            }
+            return batch.isTransactional() && producers.contains(batch.producerId());
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.gokafka.broker.feature.schedule.index;
+
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/** A record that waits; its key and its value stay in the log. The object is also the node of a {@link KeyTable} and of a {@link DueQueue}, to save memory. */
+public final class Waiting {
+    /** The order of delivery. */
+    static final Comparator<Waiting> ORDER = (a, b) -> a.compareTo(b.due, b.offset);
+
+    final long keyHigh;
+    final int keyLow;
+    private final long offset;
+    private final long due;
+    private final int bytes;
+
+    /** The next record in the same bucket of the table. */
+    @Nullable
+    Waiting next;
+
+    /** The place in the queue that has the record. */
+    int position;
+
+    Waiting(KeyDigest key, long offset, long due, int bytes) {
+        this.keyHigh = key.high();
+        this.keyLow = key.low();
+        this.offset = offset;
+        this.due = due;
+        this.bytes = bytes;
+    }
+
+    /** The offset in the schedule topic. */
+    public long offset() {
+        return offset;
+    }
+
+    /** The due time, in milliseconds since 1970. */
+    public long due() {
+        return due;
+    }
+
+    /** The record's size without compression. */
+    public int bytes() {
+        return bytes;
+    }
+
+    KeyDigest key() {
+        return new KeyDigest(keyHigh, keyLow);
+    }
+
+    int compareTo(long otherDue, long otherOffset) {
+        return due == otherDue ? Long.compare(offset, otherOffset) : Long.compare(due, otherDue);
+    }
+}

@@ -1,0 +1,199 @@
+package io.gokafka.broker.feature.schedule.index;
+
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.partition.Decompression;
+import io.gokafka.broker.partition.PartitionReader;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.stream.StreamSupport;
+
+/**
+ * The records that wait in one partition. Each question first reads the log up to the high watermark.
+ *
+ * <p>Threading: safe for use by several threads, under one lock. Only {@link #summary} does not block. Errors: a retriable {@link RequestException}.
+ */
+public final class WaitingRecords implements AutoCloseable {
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * The state after the last read. Times are milliseconds since 1970, or {@code Long.MAX_VALUE} without such a record.
+     *
+     * @param dropped about how many of the waiting records did not fit into memory
+     * @param refused how many records the target has refused
+     * @param nextDue of the records that may be delivered
+     * @param earliestUnstable of the records that wait for the end of a transaction
+     * @param earliestDue of all records
+     * @param readTo the offset after the last record that was read
+     */
+    public record Summary(
+            long waiting,
+            long dropped,
+            int refused,
+            long nextDue,
+            long earliestUnstable,
+            long earliestDue,
+            long readTo) {}
+
+    /** A page of the list. */
+    public record Listed(List<Waiting> records, boolean hasMore) {}
+
+    /**
+     * What waits under a key.
+     *
+     * @param isCertain false when an open transaction or a lack of memory may hide the key's state
+     */
+    public record Found(Optional<Waiting> record, boolean isCertain) {}
+
+    private final ReentrantLock lock = new ReentrantLock(true);
+    private final PartitionReader reader;
+    private final IndexBudget budget;
+    private final IndexUpdater updater;
+    private volatile Summary summary = new Summary(0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 0);
+    private boolean isClosed;
+
+    /** Reads nothing yet. */
+    public WaitingRecords(ScheduleLog log, IndexBudget budget) {
+        this.reader = log.log().reader();
+        this.budget = budget;
+        this.updater = new IndexUpdater(log, budget);
+    }
+
+    /** The state after the last read. */
+    public Summary summary() {
+        return summary;
+    }
+
+    /** The present state. */
+    public Summary update() throws InterruptedException {
+        return current(_ -> summary);
+    }
+
+    /** The first records that are due at a time, in their order. */
+    public List<Waiting> due(long time, int maxRecords) throws InterruptedException {
+        return current(index -> index.due(time, new Page(maxRecords)));
+    }
+
+    /** Those of some due records whose keys have no newer record, not even in an open transaction. */
+    public List<Waiting> unchanged(List<Waiting> records) throws InterruptedException {
+        return current(index -> records.stream().filter(index::isReady).toList());
+    }
+
+    /** The first records from a due time and an offset on. */
+    public Listed list(long fromTime, long fromOffset, int limit) throws InterruptedException {
+        List<Waiting> first = current(index -> index.list(fromTime, fromOffset, limit + 1));
+        Page page = new Page(limit);
+        for (Waiting record : first) {
+            if (!page.add(record)) {
+                return new Listed(page.records(), true);
+            }
+        }
+        return new Listed(first, false);
+    }
+
+    /** Looks a key up. */
+    public Found find(byte[] key) throws InterruptedException {
+        return current(index -> {
+            Optional<Waiting> record = updater.find(ByteBuffer.wrap(key));
+            return new Found(record, record.isPresent() ? !index.isHeld(record.get()) : !updater.mayLackKeys());
+        });
+    }
+
+    /** Whether the broker has room for the new keys of a batch with a number of schedules. Blocks only near the limit. */
+    public boolean admits(RecordBatch batch, int schedules) throws InterruptedException {
+        long unread = Math.max(0, reader.highWatermark() - summary.readTo());
+        if (budget.admits(unread + schedules)) {
+            return true;
+        }
+        long newKeys = current(_ -> Decompression.withRecords(batch, this::countNewKeys));
+        return newKeys == 0 || budget.admits(newKeys);
+    }
+
+    private long countNewKeys(RawRecords records) {
+        return StreamSupport.stream(records.spliterator(), false)
+                .filter(record -> !record.isTombstone()
+                        && updater.find(Objects.requireNonNull(record.key())).isEmpty())
+                .count();
+    }
+
+    /** Leaves a record out of {@link #due} until {@link #retryRefused}. */
+    public void refuse(Waiting record) {
+        change(() -> updater.index().refuse(record));
+    }
+
+    /** Undoes each {@link #refuse}. */
+    public void retryRefused() {
+        change(() -> updater.index().releaseRefused());
+    }
+
+    /** Notes a delivery before its tombstones are appended. One of the next three methods must follow. */
+    public void began(ProducerIdentity transaction) {
+        change(() -> updater.began(transaction));
+    }
+
+    /** Notes that a delivery will never commit. */
+    public void aborted(ProducerIdentity transaction) {
+        change(() -> updater.aborted(transaction));
+    }
+
+    /** Notes that a delivery's commit got no answer. The delivery's records wait until the log has the transaction's marker. */
+    public void inDoubt(ProducerIdentity transaction) {
+        change(() -> updater.inDoubt(transaction));
+    }
+
+    /** Notes a delivery's commit, which the log shows only later. */
+    public void committed(ProducerIdentity transaction, List<Waiting> records) {
+        change(() -> updater.committed(transaction, records));
+    }
+
+    @Override
+    public void close() {
+        change(() -> {
+            isClosed = true;
+            updater.close();
+        });
+    }
+
+    private <T> T current(Function<ScheduleIndex, T> question) throws InterruptedException {
+        if (!lock.tryLock(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED, "the partition's leader is still reading the schedules; try again");
+        }
+        try {
+            if (isClosed) {
+                throw new RequestException(ErrorCode.NO_LEADER, "this broker leads the partition no more; try again");
+            }
+            updater.catchUp();
+            ScheduleIndex index = updater.index();
+            summary = new Summary(
+                    index.size() + index.dropped(),
+                    index.dropped(),
+                    index.refusedCount(),
+                    index.nextDue(),
+                    updater.earliestUnstable(),
+                    Math.min(index.earliestDue(), updater.earliestUnstable()),
+                    updater.scanned());
+            return question.apply(index);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void change(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

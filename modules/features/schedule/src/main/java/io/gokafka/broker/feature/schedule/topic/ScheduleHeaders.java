@@ -1,0 +1,53 @@
+package io.gokafka.broker.feature.schedule.topic;
+
+import io.gokafka.api.record.Header;
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.broker.text.Printable;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the headers of a scheduled record. Of several headers with one name, the last counts, as in Kafka's clients. Pure. */
+public final class ScheduleHeaders {
+    private static final byte[] DELIVER_AT = ScheduledRecords.DELIVER_AT.getBytes(StandardCharsets.UTF_8);
+
+    /** More than any time has. */
+    private static final int MAX_TIME_BYTES = 128;
+
+    private ScheduleHeaders() {}
+
+    /** A record's due time, in milliseconds since 1970. Throws {@link IllegalArgumentException} with the cause and the remedy. */
+    public static long dueTime(RawRecord record) {
+        ByteBuffer value = record.lastHeader(DELIVER_AT);
+        if (value == null) {
+            throw new IllegalArgumentException(
+                    "the header deliver-at is missing: add a time such as deliver-at=2027-03-01T09:00:00Z. A cancellation needs a null value, as by kcat -Z");
+        }
+        byte[] bytes = new byte[Math.min(value.remaining(), MAX_TIME_BYTES)];
+        value.get(bytes);
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        try {
+            return ScheduledRecords.parseTime(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the header deliver-at is '" + Printable.text(text) + "', and " + e.getMessage(), e);
+        }
+    }
+
+    /** The record as the target gets it, except for the offset and the timestamp. */
+    public static Record delivered(Record scheduled) {
+        byte[] key = scheduled.key();
+        List<Header> headers = new ArrayList<>();
+        for (Header header : scheduled.headers()) {
+            if (header.key().equals(ScheduledRecords.DELIVER_KEY)) {
+                key = header.value();
+            } else if (!header.key().equals(ScheduledRecords.DELIVER_AT)) {
+                headers.add(header);
+            }
+        }
+        return new Record(scheduled.offset(), scheduled.timestamp(), key, scheduled.value(), headers);
+    }
+}

@@ -1,0 +1,93 @@
+package io.gokafka.broker.feature.schedule.topic;
+
+import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.dynamic.DynamicSettings;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.MetadataPart;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.broker.topic.TopicSetting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Refuses the settings and the changes with which a schedule topic would lose records or cancellations. */
+public final class SchedulePart implements MetadataPart {
+    private static final List<String> SETTINGS =
+            List.of(ScheduledRecords.TARGET, ScheduledRecords.PAUSED, ScheduledRecords.OWNER);
+
+    @Override
+    public void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {
+        if (SETTINGS.stream().anyMatch(configs::containsKey)) {
+            image.level().require(FeatureLevel.GUARDS, "schedule topics");
+        }
+        Optional<String> target = ScheduledRecords.targetOf(configs);
+        if (image.topic(topic)
+                .filter(before -> isScheduleTopic(before) != target.isPresent())
+                .isPresent()) {
+            throw invalid(
+                    target.isPresent()
+                            ? "topic '" + topic
+                                    + "' exists, and its records were not checked as schedules: give schedule.target to a new topic, or delete this topic and create it again"
+                            : "without schedule.target, the waiting records of topic '" + topic
+                                    + "' would never be delivered: set schedule.paused=true, or delete the topic");
+        }
+        if (target.isPresent()) {
+            checkOtherSettings(configs);
+            checkNoChain(image, topic, target.get());
+        } else if (ScheduleSettings.isPaused(configs)) {
+            throw invalid("topic '" + topic
+                    + "' has no schedule.target, so schedule.paused would hold nothing back: pause the schedule topic");
+        }
+    }
+
+    @Override
+    public void checkAddPartitions(ClusterImage image, ClusterImage.Topic topic) {
+        if (isScheduleTopic(topic)) {
+            throw new RequestException(
+                    ErrorCode.INVALID_PARTITIONS,
+                    "with more partitions, the cancellations in schedule topic '" + topic.name()
+                            + "' would miss the waiting records: create a second schedule topic with the same target");
+        }
+    }
+
+    /** The cleanup policy must be the topic's own, because the brokers' default can change. */
+    private static void checkOtherSettings(Map<String, String> configs) {
+        TopicConfig config = DynamicSettings.USUAL_TOPIC.with(configs);
+        if (config.cleanup() != TopicConfig.Cleanup.COMPACT) {
+            throw invalid(
+                    "a topic with schedule.target needs cleanup.policy=compact without delete, because retention would delete waiting records");
+        }
+        if (config.timestamps().deliveryDelayMillis() > 0) {
+            throw invalid("each record of a schedule topic has its own time: remove " + TopicSetting.DELIVERY_DELAY);
+        }
+        if (Boolean.parseBoolean(
+                configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip())) {
+            throw invalid("a schedule topic takes no dead letters: remove " + DeadLetter.TOPIC_SWITCH);
+        }
+    }
+
+    private static void checkNoChain(ClusterImage image, String topic, String target) {
+        if (target.equals(topic)
+                || image.topic(target).filter(SchedulePart::isScheduleTopic).isPresent()) {
+            throw invalid("schedule.target names the schedule topic '" + target
+                    + "': name the topic that the consumers read");
+        }
+        if (image.topics().values().stream()
+                .anyMatch(other -> ScheduledRecords.targetOf(other.configs()).equals(Optional.of(topic)))) {
+            throw invalid("topic '" + topic
+                    + "' is the target of a schedule topic, and so cannot have a schedule.target: choose another name");
+        }
+    }
+
+    private static boolean isScheduleTopic(ClusterImage.Topic topic) {
+        return ScheduledRecords.targetOf(topic.configs()).isPresent();
+    }
+
+    private static RequestException invalid(String message) {
+        return new RequestException(ErrorCode.INVALID_CONFIG, message);
+    }
+}

@@ -1,0 +1,86 @@
+package io.gokafka.broker.feature.schedule.topic;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Murmur2;
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for the records of one batch in a schedule topic.
+ *
+ * @param now milliseconds since 1970
+ * @param timeout how long a check may wait for the schema registry
+ */
+public record ScheduleRules(
+        TopicPartition partition, int partitionCount, Optional<Target> target, long now, Duration timeout) {
+    /** A later time is a mistake, such as microseconds since 1970. */
+    private static final long MAX_AHEAD_MILLIS = Duration.ofDays(3660).toMillis();
+
+    /**
+     * Returns how many of the records are no tombstones.
+     *
+     * @throws RequestException one of {@link Target#REFUSALS} for the first wrong record; another code when the check cannot decide now
+     */
+    public int check(RawRecords records) {
+        int index = 0;
+        int schedules = 0;
+        for (RawRecord record : records) {
+            try {
+                check(record);
+            } catch (IllegalArgumentException e) {
+                throw refusal(ErrorCode.INVALID_RECORD, record, index, e);
+            } catch (RequestException e) {
+                throw Target.REFUSALS.contains(e.code()) ? refusal(e.code(), record, index, e) : e;
+            }
+            schedules += record.isTombstone() ? 0 : 1;
+            index++;
+        }
+        return schedules;
+    }
+
+    private void check(RawRecord raw) {
+        Record record = raw.decode();
+        checkKey(record.key());
+        if (raw.isTombstone()) {
+            return;
+        }
+        if (ScheduleHeaders.dueTime(raw) - now > MAX_AHEAD_MILLIS) {
+            throw new IllegalArgumentException(
+                    "the time in deliver-at is more than ten years ahead: a number must count milliseconds since 1970");
+        }
+        target.ifPresent(topic -> topic.check(ScheduleHeaders.delivered(record), timeout));
+    }
+
+    private void checkKey(byte @Nullable [] key) {
+        if (key == null || key.length == 0) {
+            throw new IllegalArgumentException("the key is missing or empty: give each schedule its own key");
+        }
+        int expected = partitionCount == 1 ? 0 : Murmur2.partition(key, partitionCount);
+        if (expected != partition.partition()) {
+            throw new IllegalArgumentException(
+                    "the key belongs in partition " + expected + ", not " + partition.partition()
+                            + ". All clients must partition as Kafka's Java producer does: set partitioner=murmur2_random in kcat and librdkafka, or use a schedule topic with one partition");
+        }
+    }
+
+    private RequestException refusal(ErrorCode code, RawRecord record, int index, RuntimeException cause) {
+        String key = Printable.text(Objects.requireNonNullElse(record.decode().keyText(), ""));
+        return new Failure(
+                        code,
+                        "schedule topic '" + partition.topic() + "' refuses the record with key '" + key + "': "
+                                + cause.getMessage(),
+                        Optional.empty(),
+                        List.of(index))
+                .toException();
+    }
+}

@@ -1,0 +1,58 @@
+package io.gokafka.broker.feature.schedule.topic;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Murmur2;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatchBuilder;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.AppendCheck;
+import io.gokafka.broker.topic.TopicConfig;
+import java.time.Duration;
+import java.util.Set;
+
+/** The topic that gets the records of a schedule topic, by one image of the metadata. Safe for use by several threads. */
+public record Target(ClusterImage.Topic topic, TopicConfig config, AppendCheck checks) {
+    /** The errors by which a topic refuses a record for the record's content. */
+    public static final Set<ErrorCode> REFUSALS = Set.of(ErrorCode.INVALID_RECORD, ErrorCode.RECORD_TOO_LARGE);
+
+    /** The partition of a {@linkplain ScheduleHeaders#delivered delivered} record. */
+    public int partitionOf(Record record) {
+        byte[] key = record.key();
+        return key == null
+                ? Math.floorMod(record.offset(), topic.partitionCount())
+                : Murmur2.partition(key, topic.partitionCount());
+    }
+
+    /**
+     * Returns when the target takes a delivered record. May ask the schema registry.
+     *
+     * @throws RequestException one of {@link #REFUSALS}; another code when the check cannot decide now
+     */
+    public void check(Record record, Duration timeout) {
+        if (record.key() == null && config.cleanup().compacts()) {
+            throw new RequestException(
+                    ErrorCode.INVALID_RECORD,
+                    "the target '" + topic.name()
+                            + "' is compacted, and needs a key: give the header deliver-key a value");
+        }
+        boolean surelyFits =
+                RecordBatch.HEADER_SIZE + RecordBatchBuilder.sizeOf(record.key(), record.value(), record.headers())
+                        <= config.maxBatchBytes();
+        if (surelyFits && config.checked().isEmpty()) {
+            return;
+        }
+        RecordBatch batch =
+                RecordBatchBuilder.single(record.timestamp(), record.key(), record.value(), record.headers());
+        if (batch.sizeInBytes() > config.maxBatchBytes()) {
+            throw new RequestException(
+                    ErrorCode.RECORD_TOO_LARGE,
+                    "the record has " + batch.sizeInBytes() + " bytes without compression, and the target '"
+                            + topic.name() + "' allows " + config.maxBatchBytes()
+                            + ": raise the target's max.message.bytes");
+        }
+        checks.check(new TopicPartition(topic.name(), partitionOf(record)), config, batch, timeout);
+    }
+}

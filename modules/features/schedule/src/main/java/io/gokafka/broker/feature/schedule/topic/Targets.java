@@ -1,0 +1,68 @@
+package io.gokafka.broker.feature.schedule.topic;
+
+import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.partition.AppendCheck;
+import io.gokafka.broker.request.Kernel;
+import io.gokafka.broker.security.access.Authorizer;
+import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.topic.TopicConfig;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the targets of schedule topics, and says why a topic must not deliver. Safe for use by several threads; nothing waits.
+ *
+ * @param defaults the topic settings of this broker's configuration file
+ */
+public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks) {
+    /** The target in a schedule topic's settings; empty while no ordinary topic has that name. */
+    public Optional<Target> find(ClusterImage image, Map<String, String> configs) {
+        return ordinaryTarget(image, configs)
+                .map(topic -> new Target(topic, defaults.with(image.configsOf(topic, kernel.self())), checks));
+    }
+
+    /** Why no record of a schedule topic may be delivered now, with the remedy. */
+    public Optional<String> obstacle(ClusterImage image, ClusterImage.Topic schedules) {
+        if (image.copies().isReadOnly(schedules.id())) {
+            return Optional.of("the topic is a read-only copy, and delivers nothing before its promotion");
+        }
+        if (ScheduleSettings.isPaused(schedules.configs())) {
+            return Optional.of("the topic is paused: set schedule.paused=false to deliver");
+        }
+        if (image.pausedRetention().contains(schedules.id())) {
+            return Optional.of(
+                    "the topic was restored: cancel the records that are outdated, and run 'gokafka backups resume-retention'");
+        }
+        String name = ScheduledRecords.targetOf(schedules.configs()).orElseThrow();
+        Optional<ClusterImage.Topic> target = ordinaryTarget(image, schedules.configs());
+        if (target.isEmpty()) {
+            return Optional.of("the target '" + name + "' does not exist: run 'gokafka topics create " + name
+                    + "', or change schedule.target");
+        }
+        if (image.copies().isReadOnly(target.get().id())) {
+            return Optional.of(
+                    "the target '" + name + "' is a read-only copy: promote the target, or wait for its restore");
+        }
+        return lackingRight(schedules, name);
+    }
+
+    private static Optional<ClusterImage.Topic> ordinaryTarget(ClusterImage image, Map<String, String> configs) {
+        return ScheduledRecords.targetOf(configs)
+                .flatMap(image::topic)
+                .filter(topic -> ScheduledRecords.targetOf(topic.configs()).isEmpty());
+    }
+
+    private Optional<String> lackingRight(ClusterImage.Topic schedules, String target) {
+        Authorizer authorizer = kernel.security().authorizer();
+        return ScheduleOwner.parse(schedules.configs().getOrDefault(ScheduledRecords.OWNER, ""))
+                .filter(_ -> authorizer.mode() != SecurityMode.OFF)
+                .flatMap(owner -> ScheduleRights.ofOwner(schedules.name(), target).stream()
+                        .filter(right -> !authorizer.has(owner.context(), right))
+                        .findFirst()
+                        .map(right -> "user '" + Printable.text(owner.user())
+                                + "' has chosen the target, and lacks the right " + right
+                                + ": give that right, or set schedule.target again as another user"));
+    }
+}

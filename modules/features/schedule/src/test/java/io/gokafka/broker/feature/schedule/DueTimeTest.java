@@ -1,0 +1,53 @@
+package io.gokafka.broker.feature.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.record.ScheduledRecords;
+import java.time.Instant;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class DueTimeTest {
+    private static final long NINE = Instant.parse("2027-03-01T09:00:00Z").toEpochMilli();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2027-03-01T09:00:00Z",
+                "2027-03-01T09:00Z",
+                "2027-03-01t09:00:00z",
+                "2027-03-01 09:00:00+00:00",
+                "2027-03-01T10:00:00+0100",
+                "2027-03-01T10:00:00+01",
+                "2027-03-01T03:30:00-05:30",
+                "2027-03-01T10:00+01:00[Europe/Berlin]",
+                "2027-03-01T08:59:59.999001Z",
+                " 1803891600000\n"
+            })
+    void readsTheFormsThatProgramsWrite(String text) {
+        assertEquals(NINE, ScheduledRecords.parseTime(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2027-03-01T09:00:00, no zone",
+        "2027-03-01 09:00, no zone",
+        "2027-03-01, no zone",
+        "1803891600, in seconds",
+        "1803891600.25, in seconds",
+        "2027-02-30T09:00:00Z, cannot be read",
+        "'', cannot be read",
+        "-5, cannot be read",
+        "99999999999999999999, cannot be read",
+        "+999999999-01-01T00:00:00Z, cannot be read",
+        "tomorrow, cannot be read"
+    })
+    void namesTheCauseOfARefusal(String text, String cause) {
+        String refusal = assertThrows(IllegalArgumentException.class, () -> ScheduledRecords.parseTime(text))
+                .toString();
+        assertTrue(refusal.contains(cause), refusal);
+    }
+}
