@@ -47,6 +47,25 @@ examples() {
   example spring "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 -jar "$spring/target/orders.jar"
 }
 
+scheduled() { # NAME EXPECTED COMMAND...
+  timeout 120 "${@:3}" >out 2>&1 && [ "$(grep '^delivered ' out)" = "delivered $2" ] || fail "the example $1"
+  echo "first steps: the example $1 passed"
+}
+
+# The commands and the programs of docs/guides/scheduled-records.md. Kafka's client comes from the Spring example.
+schedules() {
+  local bin=${JAVA_HOME:+$JAVA_HOME/bin/}
+  run "$(sed -n 's|^gokafka |./&|p' "$root/docs/guides/scheduled-records.md")"
+  if /usr/bin/python3 -c 'import confluent_kafka'; then
+    scheduled reminders.py "order-2 remind bob" /usr/bin/python3 "$root/examples/schedules/reminders.py"
+  else echo "SKIPPED: the example reminders.py needs python3-confluent-kafka"; fi
+  "${bin}jar" xf "$spring/target/orders.jar" BOOT-INF/lib
+  scheduled Reminders.java "order-4 remind di" "${bin}java" -XX:TieredStopAtLevel=1 \
+    -cp "$(printf '%s:' BOOT-INF/lib/{kafka-clients,slf4j-api}-*.jar)" "$root/examples/schedules/Reminders.java"
+  run "./gokafka schedules list mails.later"
+  grep -q '^Waiting: *0$' out || fail "a cancelled or moved reminder still waits"
+}
+
 run() { # BLOCK
   case $1 in
     "./gokafka cluster"*)
@@ -91,6 +110,7 @@ until grep -qs ' is ready: ' again.out; do
   sleep 0.2
 done
 examples
+schedules
 if [ "${1:-}" = --picture ]; then
   node "$root/distribution/src/test/console-picture.js" http://127.0.0.1:8080/ console.png
   pngquant --force --strip --output "$root/docs/start/console.png" 64 console.png

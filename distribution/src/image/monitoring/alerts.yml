@@ -231,11 +231,23 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Dead letters of group {{ $labels.group }} cannot be written, and the queue will stop behind them. Check the dead-letter topic."
+      - alert: GokafkaSchedulesLate
+        expr: max by (job, topic) (gokafka_schedules_lateness_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A scheduled record of {{ $labels.topic }} is {{ $value | humanizeDuration }} late. 'gokafka schedules list' shows how many records wait, and why."
+      - alert: GokafkaSchedulesBlocked
+        expr: max by (job, topic) (gokafka_schedules_blocked) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Scheduled records of {{ $labels.topic }} cannot be delivered. 'gokafka schedules list' shows the cause and the remedy."
       - alert: GokafkaClientStateNearLimit
         expr: (min_over_time(gokafka_client_state_used_ratio[5m]) >= 0.75) * on (job, instance, state) group_left (client) gokafka_client_state_source
         labels: {severity: warning}
         annotations:
-          summary: "The memory for {{ $labels.state }} on {{ $labels.instance }} is {{ $value | humanizePercentage }} full.{{ if $labels.client }} Client {{ $labels.client }} adds most.{{ end }} Let applications reuse their group ids, producers and transactional ids, or raise GOKAFKA_HEAP. 'gokafka status' has the steps."
+          summary: "The memory for {{ $labels.state }} on {{ $labels.instance }} is {{ $value | humanizePercentage }} full.{{ if $labels.client }} Client {{ $labels.client }} adds most.{{ end }} {{ if eq $labels.state `schedules` }}Cancel scheduled records,{{ else }}Let applications reuse their group ids, producers and transactional ids,{{ end }} or raise GOKAFKA_HEAP. 'gokafka status' has the steps."
       - alert: GokafkaMembersKeepTimingOut
         expr: sum by (job) (increase(gokafka_group_member_timeouts_total[5m])) > 0
         for: 15m

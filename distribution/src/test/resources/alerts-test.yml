@@ -210,3 +210,17 @@ tests:
         eval_time: 30m
         exp_samples:
           - {labels: '{alertname="GokafkaErasureOverdue",job="k"}', value: 1}
+  - name: schedules that stay late through a change of leader, a missing target, and a burst that passes
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_schedules_lateness_seconds{job="k",instance="a",topic="late"}', values: 0+60x27 stale}
+      - {series: 'gokafka_schedules_lateness_seconds{job="k",instance="b",topic="late"}', values: _x28 1680+60x2}
+      - {series: 'gokafka_schedules_blocked{job="k",instance="a",topic="blocked"}', values: 1x30}
+      - {series: 'gokafka_schedules_lateness_seconds{job="k",instance="a",topic="burst"}', values: 0x27 60+60x2}
+      - {series: 'gokafka_schedules_blocked{job="k",instance="a",topic="burst"}', values: 0x29 1}
+    promql_expr_test:
+      - expr: count by (alertname, topic) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GokafkaSchedulesLate",topic="late"}', value: 1}
+          - {labels: '{alertname="GokafkaSchedulesBlocked",topic="blocked"}', value: 1}

@@ -37,6 +37,8 @@ module io.gokafka.cli {
             jcommander;
     opens io.gokafka.cli.command.records to
             jcommander;
+    opens io.gokafka.cli.command.schedules to
+            jcommander;
     opens io.gokafka.cli.command.schemas to
             jcommander;
     opens io.gokafka.cli.command.security to

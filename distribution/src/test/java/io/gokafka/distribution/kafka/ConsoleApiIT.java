@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -261,6 +262,41 @@ class ConsoleApiIT {
                     "the token ends",
                     Kafka.PATIENCE,
                     () -> browser.send("GET", "/api/v1/topics", "").statusCode() == 401);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void scheduleTopicOfAUsersFileShowsNoDriftAndOthersNeitherListNorCancel(SecureCluster cluster) throws Exception {
+        String mails = Kafka.name("mails");
+        String later = mails + ".later";
+        String owner = cluster.user(mails);
+        String watcher = cluster.user();
+        String login = Files.writeString(
+                        cluster.folder.resolve(owner + ".properties"),
+                        "security.protocol=SASL_SSL\nssl.truststore.location=ca.pem\nsasl.username=" + owner
+                                + "\nsasl.password=" + SecureCluster.PASSWORD)
+                .toString();
+        String file = Files.writeString(
+                        cluster.directory.resolve(mails + ".yaml"),
+                        "topics: {%s: {config: {cleanup.policy: compact, schedule.target: %s}}, %s: {}}"
+                                .formatted(later, mails, mails))
+                .toString();
+        cluster.gokafka("apply", file, "--command-config", login);
+        cluster.gokafka("acls", "allow", watcher, "--topic", later, "--operation", "describe");
+        cluster.gokafka("apply", file, "--prune", "--check", "--command-config", login);
+        cluster.gokafka("produce", later, "--key", "a", "remind", "--deliver-in", "1d", "--command-config", login);
+
+        try (HttpClient client =
+                HttpClient.newBuilder().sslContext(cluster.trust().tls()).build()) {
+            String path = "topics/" + later + "/schedules";
+            for (BrokerNode node : cluster.brokers.nodes()) {
+                Caller asWatcher = new Caller(client, node, basic(cluster, watcher));
+                refused(403, "read", asWatcher.send("GET", "/api/v1/" + path, ""));
+                refused(403, "write", asWatcher.send("POST", "/api/v1/" + path + "/cancel", "{'key':'a'}"));
+            }
+            Caller asOwner = new Caller(client, cluster.brokers.node(0), basic(cluster, owner));
+            assertTrue(asOwner.change("POST", path + "/cancel", "{'key':'a'}").contains("cancelled"));
         }
     }
 

@@ -7,8 +7,10 @@ import io.gokafka.api.schema.WireFormat;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,24 @@ class ConsoleIT {
         } finally {
             web.json("PATCH", "cluster", "{'settings':{'cluster.name':null}}");
         }
+    }
+
+    @Test
+    void scheduledRecordsAreListedByTimeAndCancelled(Kafka kafka) throws Exception {
+        String topic = kafka.topic(3, Map.of("cleanup.policy", "compact", "schedule.target", Kafka.name("missing")));
+        Instant first = Instant.now().minusSeconds(120);
+        try (var producer = kafka.producer()) {
+            for (int i = 51; i >= 0; i--) {
+                var record = new ProducerRecord<>(topic, i == 0 ? MARKUP : "order-" + i, "remind");
+                record.headers()
+                        .add(
+                                "deliver-at",
+                                first.plusSeconds(3600L * i).toString().getBytes(StandardCharsets.UTF_8));
+                var _ = producer.send(record);
+            }
+        }
+
+        browse("http://" + kafka.cluster().node(0).http(), "schedules", topic, MARKUP);
     }
 
     @Test

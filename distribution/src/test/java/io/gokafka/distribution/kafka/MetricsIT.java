@@ -48,6 +48,7 @@ class MetricsIT {
         Tools.require(BIN + "promtool", "--version");
         String topic = kafka.topic(3);
         String group = Kafka.name("a\"b\\c}");
+        var _ = kafka.topic(1, Map.of("cleanup.policy", "compact", "schedule.target", topic));
         kafka.fill(topic, 1, 100);
         assertEquals(100, Reading.all(kafka, topic, 1).size());
         try (Admin admin = kafka.admin()) {

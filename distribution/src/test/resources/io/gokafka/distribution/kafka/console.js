@@ -70,6 +70,21 @@ const scenarios = {
     await see('redriven');
   },
 
+  async schedules(topic, markup) {
+    await open('Topics', topic);
+    await see('does not exist');
+    await see(markup);
+    await inspect('schedules');
+    await use('button', 'Later');
+    await see('order-50');
+    assert.deepEqual(await page.locator('tbody a').allTextContents(), ['order-50', 'order-51']);
+    await type('Find a key', `${markup}\n`);
+    await use('button', `Cancel ${markup}`);
+    await use('button', 'Do not deliver');
+    await see(`Cancelled ${markup}`);
+    await see('No record of this key waits');
+  },
+
   async search(topic) {
     await see('Brokers up');
     await inspect('overview');

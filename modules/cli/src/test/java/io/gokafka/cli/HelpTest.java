@@ -50,7 +50,7 @@ class HelpTest {
                 .flatMap(flag -> flag.names().stream())
                 .toList();
 
-        Pattern.compile("`(--[a-z-]+)")
+        Pattern.compile("`(--[a-z0-9-]+)")
                 .matcher(Files.readString(document()))
                 .results()
                 .map(match -> match.group(1))

@@ -146,6 +146,11 @@ public final class GokafkaClient implements AutoCloseable {
         return new Queues(this, caller);
     }
 
+    /** The records that wait in schedule topics. */
+    public Schedules schedules() {
+        return new Schedules(caller);
+    }
+
     /** Administration of transactions. */
     public Transactions transactions() {
         return new Transactions(caller);

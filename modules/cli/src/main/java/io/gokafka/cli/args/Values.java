@@ -2,6 +2,7 @@ package io.gokafka.cli.args;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Quantities;
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.cli.error.CliException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -73,6 +74,19 @@ public final class Values {
             }
         }
         throw CliException.usage(flag + ": '" + text + "' is no offset; offsets are whole numbers from 0");
+    }
+
+    /**
+     * The due time of a scheduled record, in milliseconds since 1970.
+     *
+     * @throws CliException that says what is allowed
+     */
+    public static long dueTime(String flag, String text) {
+        try {
+            return ScheduledRecords.parseTime(text);
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage(flag + " is '" + text + "', and " + e.getMessage());
+        }
     }
 
     private static Object parsed(String text, Class<?> type) {

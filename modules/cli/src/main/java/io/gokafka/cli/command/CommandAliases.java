@@ -20,6 +20,7 @@ final class CommandAliases {
             transactions: transaction txn txns kafka-transactions
             brokers: broker
             schemas: schema registry subjects
+            schedules: schedule
             plugins: plugin
             contexts: context profile
             users: user

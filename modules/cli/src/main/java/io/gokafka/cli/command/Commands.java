@@ -54,6 +54,8 @@ import io.gokafka.cli.command.queues.QueuesDescribeCommand;
 import io.gokafka.cli.command.queues.QueuesListCommand;
 import io.gokafka.cli.command.records.ConsumeCommand;
 import io.gokafka.cli.command.records.ProduceCommand;
+import io.gokafka.cli.command.schedules.SchedulesCancelCommand;
+import io.gokafka.cli.command.schedules.SchedulesListCommand;
 import io.gokafka.cli.command.schemas.SchemasCheckCommand;
 import io.gokafka.cli.command.schemas.SchemasDeleteCommand;
 import io.gokafka.cli.command.schemas.SchemasDiffCommand;
@@ -155,6 +157,8 @@ public final class Commands {
             new CommandSpec("queues list", "", "list the work queues with their jobs"),
             new CommandSpec("queues describe", "NAME", "show a queue's waiting, retried, dead and lost jobs"),
             new CommandSpec("queues redrive", "NAME", "send a queue's dead letters back"),
+            new CommandSpec("schedules list", "[TOPIC]", "list the schedule topics, or the records that wait in one"),
+            new CommandSpec("schedules cancel", "TOPIC KEY...", "cancel scheduled records"),
             new CommandSpec("transactions list", "", "list the transactional producers, and what they are doing"),
             new CommandSpec("transactions describe", "NAME", "show a transactional producer and its open transaction"),
             new CommandSpec("transactions abort", "[NAME]", "abort a producer's transaction, or one that hangs"),
@@ -276,6 +280,8 @@ public final class Commands {
             case "queues create" -> new QueuesCreateCommand();
             case "queues list" -> new QueuesListCommand();
             case "queues describe" -> new QueuesDescribeCommand();
+            case "schedules list" -> new SchedulesListCommand();
+            case "schedules cancel" -> new SchedulesCancelCommand();
             case "transactions list" -> new TransactionsListCommand();
             case "transactions describe" -> new TransactionsDescribeCommand();
             case "transactions abort" -> new TransactionsAbortCommand();

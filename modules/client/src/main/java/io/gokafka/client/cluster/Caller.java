@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Sends a request to the broker that answers it, and retries until an attempt succeeds or the time is up.
@@ -65,6 +66,15 @@ public final class Caller {
     /** Sends a request to its destination, within a deadline. */
     public <R extends Response> R ask(Request<R> request, Deadline deadline) {
         return retry(request, route(request), deadline, config.requestTimeout(), _ -> Optional.empty());
+    }
+
+    /**
+     * Sends a request whose repetition gets another answer than its first execution.
+     *
+     * @param ifRepeated corrects the answer after an earlier attempt that may have been carried out
+     */
+    public <R extends Response> R askNonIdempotent(Request<R> request, UnaryOperator<R> ifRepeated) {
+        return retry(request, route(request), operation(), config.requestTimeout(), _ -> Optional.empty(), ifRepeated);
     }
 
     /** Sends a request to its destination once. */
@@ -181,13 +191,24 @@ public final class Caller {
 
     private <R extends Response> R retry(
             Request<R> request, Route route, Deadline deadline, Duration attempt, Function<Failure, Optional<R>> done) {
+        return retry(request, route, deadline, attempt, done, UnaryOperator.identity());
+    }
+
+    private <R extends Response> R retry(
+            Request<R> request,
+            Route route,
+            Deadline deadline,
+            Duration attempt,
+            Function<Failure, Optional<R>> done,
+            UnaryOperator<R> ifRepeated) {
         Attempts attempts = new Attempts(request.getClass().getSimpleName(), deadline, backoff);
         while (true) {
             String where = "no broker";
             try {
                 HostPort address = route.next();
                 where = address.toString();
-                return cluster.connections().call(address, request, attempts.next(attempt));
+                R answer = cluster.connections().call(address, request, attempts.next(attempt));
+                return attempts.uncertain() ? ifRepeated.apply(answer) : answer;
             } catch (RequestException e) {
                 Optional<R> answer = attempts.uncertain() ? done.apply(e.failure()) : Optional.empty();
                 if (answer.isPresent()) {

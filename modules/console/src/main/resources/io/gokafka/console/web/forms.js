@@ -23,7 +23,7 @@ export function Field({ label, hint, options, ...more }) {
 export const Check = ({ label, ...more }) => html`<label class="check"><input type="checkbox" value="true" ...${more} />${label}</label>`;
 
 /** Calls `action` with the fields' values, and shows what it throws. */
-export function Form({ submit, danger, action, cancel, children, ...more }) {
+export function Form({ submit, danger, action, cancel, dismiss = 'Cancel', children, ...more }) {
   const [{ busy, error }, setState] = useState({});
   const send = async event => {
     event.preventDefault();
@@ -42,7 +42,7 @@ export function Form({ submit, danger, action, cancel, children, ...more }) {
       <${Problem} error=${error} />
       <div class="row">
         <button class=${danger ? 'danger' : 'primary'} aria-disabled=${!!busy}>${busy ? 'Working…' : submit}</button>
-        ${cancel && html`<button type="button" onClick=${cancel}>Cancel</button>`}
+        ${cancel && html`<button type="button" onClick=${cancel}>${dismiss}</button>`}
       </div>
     </form>`;
 }

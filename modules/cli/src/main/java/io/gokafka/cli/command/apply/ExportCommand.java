@@ -2,6 +2,7 @@ package io.gokafka.cli.command.apply;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListGroups;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,8 +90,15 @@ public final class ExportCommand implements Command {
                         topic.name(),
                         Optional.of(topic.partitions().size()),
                         Optional.of(topic.replicationFactor()).filter(factor -> factor <= brokers),
-                        live.settingsOf(topic)))
+                        withoutOwner(live.settingsOf(topic))))
                 .toList();
+    }
+
+    /** The user who applies the file becomes the owner of a schedule topic. */
+    private static Map<String, String> withoutOwner(Map<String, String> settings) {
+        Map<String, String> rest = new TreeMap<>(settings);
+        rest.remove(ScheduledRecords.OWNER);
+        return rest;
     }
 
     private static List<Manifest.Queue> queues(LiveState live, PrintStream err) {

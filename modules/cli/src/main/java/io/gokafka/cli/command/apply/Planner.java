@@ -19,6 +19,7 @@ record Planner(GokafkaClient client, ApplyOptions options, Consumer<String> warn
     /** The steps in their order. Waits up to {@code patience} for the brokers that new topics need. */
     List<Step> plan(Manifest manifest, Duration patience) throws InterruptedException {
         LiveState live = LiveState.of(client);
+        new ScheduleTargets(manifest, live, warnings).check();
         int replicas = manifest.topics().stream()
                 .filter(topic -> !live.topics().containsKey(topic.name()))
                 .mapToInt(topic -> topic.replicationFactor().orElse(1))

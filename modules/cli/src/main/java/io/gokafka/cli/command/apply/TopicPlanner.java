@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.apply;
 
 import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.CreatePartitions;
@@ -27,8 +28,9 @@ record TopicPlanner(LiveState live, boolean prunes) {
     private static final String FIRST_USE =
             "If a producer has created the topic first, set auto-create-topics=false on the brokers";
 
-    /** Without these settings, a topic could be deleted, or a queue could not write its dead letters. */
-    private static final Set<String> NEVER_PRUNED = Set.of(TopicSetting.DELETION_PROTECTION, DeadLetter.TOPIC_SWITCH);
+    /** Without these settings, a topic could be deleted, a queue could not write its dead letters, or held records would be delivered. */
+    private static final Set<String> NEVER_PRUNED = Set.of(
+            TopicSetting.DELETION_PROTECTION, DeadLetter.TOPIC_SWITCH, ScheduledRecords.OWNER, ScheduledRecords.PAUSED);
 
     List<Step> plan(List<Manifest.Topic> topics) {
         return ClusterAccess.each(
@@ -103,10 +105,14 @@ record TopicPlanner(LiveState live, boolean prunes) {
     }
 
     private List<Change> changes(Map<String, String> wanted, Map<String, String> own) {
+        // With a new target, the broker drops an owner that the same request does not name.
+        boolean hasNewTarget = wanted.containsKey(ScheduledRecords.TARGET)
+                && !ScheduledRecords.targetOf(wanted).equals(ScheduledRecords.targetOf(own));
         return Stream.concat(
                         wanted.entrySet().stream()
                                 .filter(each -> !SettingValues.ofTopic(each.getKey(), each.getValue())
-                                        .equals(own.get(each.getKey())))
+                                                .equals(own.get(each.getKey()))
+                                        || (hasNewTarget && each.getKey().equals(ScheduledRecords.OWNER)))
                                 .map(each -> new Change(
                                         each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue()))),
                         own.keySet().stream()

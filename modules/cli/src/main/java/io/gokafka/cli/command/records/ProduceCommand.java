@@ -23,6 +23,7 @@ import io.gokafka.client.RecordMetadata;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,9 @@ public final class ProduceCommand extends ClientCommand {
     @ParametersDelegate
     private final SchemaOptions schemas = new SchemaOptions();
 
+    @ParametersDelegate
+    private final ScheduleOptions schedule = new ScheduleOptions();
+
     @Override
     public ExitCode run(Invocation invocation) throws Exception {
         TargetOptions.Target target = targetOptions.resolve(connection, invocation.plain());
@@ -60,7 +64,7 @@ public final class ProduceCommand extends ClientCommand {
         try (LateClient client = new LateClient(connection, invocation, Duration.ofSeconds(30))) {
             RecordMaker maker = new RecordMaker(
                     target,
-                    headerList(),
+                    schedule.headers(headerList(), InstantSource.system()),
                     new PartEncoder(schemas.key(target.topic()), client::schemas, client::codec),
                     new PartEncoder(schemas.value(target.topic()), client::schemas, client::codec));
             checkTogether(value, target);
@@ -82,6 +86,13 @@ public final class ProduceCommand extends ClientCommand {
     private void produceLines(LateClient client, RecordMaker maker, Invocation invocation) throws IOException {
         LineProducer lines = new LineProducer(lineOptions, output, maker, keyBytes(), invocation);
         lines.checkFile();
+        schedule.checkTopic(client.get(), maker.target().topic());
+        if (schedule.isUsed() && key != null) {
+            invocation
+                    .err()
+                    .println(
+                            "warning: all lines have the same key, so each line replaces the schedule of the line before");
+        }
         ProducerConfig config = producerConfig();
         try (Producer producer = client.get().producer(config)) {
             checkPartition(client.get(), maker.target());
@@ -153,7 +164,9 @@ public final class ProduceCommand extends ClientCommand {
         if (key != null && lineOptions.isJson()) {
             throw CliException.usage("--key and --input json exclude each other; leave out one of them");
         }
-        if (schemas.hasKeySchema() && key == null && !lineOptions.hasKeys() && !lineOptions.isJson()) {
+        boolean hasKeys = key != null || lineOptions.hasKeys() || lineOptions.isJson();
+        schedule.checkKeys(hasKeys);
+        if (schemas.hasKeySchema() && !hasKeys) {
             throw CliException.usage("--key-schema needs keys; add --key, --key-separator or --input json");
         }
         if (target.partition().isPresent() && lineOptions.keepsPartitions()) {
@@ -162,6 +175,7 @@ public final class ProduceCommand extends ClientCommand {
     }
 
     private void produceOne(LateClient client, ProducerRecord record, Invocation invocation) throws Exception {
+        schedule.checkTopic(client.get(), record.topic());
         ProducerConfig config = producerConfig();
         try (Producer producer = client.get().producer(config)) {
             tell(producer.send(record).get(), invocation);

@@ -8,6 +8,7 @@ import io.gokafka.cli.text.JsonRecord;
 import io.gokafka.client.ProducerRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +16,17 @@ import org.jspecify.annotations.Nullable;
  * Makes records that have in common where they go and what headers they have.
  *
  * @param target where to
- * @param headers of each of them
+ * @param headers asked once for each record
  * @param keys encodes the keys that have a schema; throws {@link PartEncoder.Misfit}
  * @param values the same for the values
  */
-record RecordMaker(TargetOptions.Target target, List<Header> headers, PartEncoder keys, PartEncoder values) {
+record RecordMaker(TargetOptions.Target target, Supplier<List<Header>> headers, PartEncoder keys, PartEncoder values) {
     ProducerRecord make(byte @Nullable [] key, byte @Nullable [] value) {
         ProducerRecord record = ProducerRecord.of(
                 target.topic(), keys.encode(key, Optional.empty()), values.encode(value, Optional.empty()));
-        if (!headers.isEmpty()) {
-            record = record.withHeaders(headers);
+        List<Header> common = headers.get();
+        if (!common.isEmpty()) {
+            record = record.withHeaders(common);
         }
         return target.partition().isPresent()
                 ? record.withPartition(target.partition().getAsInt())
@@ -42,7 +44,9 @@ record RecordMaker(TargetOptions.Target target, List<Header> headers, PartEncode
                 keepsPartition ? line.partition() : target.partition(),
                 keys.encode(line.key(), line.keySchema()),
                 values.encode(line.value(), line.valueSchema()),
-                Stream.concat(line.headers().stream().filter(header -> !isReplaced(header, line)), headers.stream())
+                Stream.concat(
+                                line.headers().stream().filter(header -> !isReplaced(header, line)),
+                                headers.get().stream())
                         .toList(),
                 line.timestamp());
     }

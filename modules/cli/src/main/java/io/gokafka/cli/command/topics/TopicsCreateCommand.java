@@ -75,6 +75,7 @@ public final class TopicsCreateCommand extends ClientCommand {
                                 name, orDefault(partitions), orDefault(replicationFactor), settings, true, places)));
             }
             output.each(invocation.out(), names, name -> createAndShow(invocation, client, name, places, settings));
+            ScheduleNotes.warnOfMissingTarget(invocation, client, settings);
         }
         return ExitCode.OK;
     }

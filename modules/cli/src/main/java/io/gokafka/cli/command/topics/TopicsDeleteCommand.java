@@ -55,17 +55,18 @@ public final class TopicsDeleteCommand extends ClientCommand {
                 name -> unlessMissing(() -> topics.put(name, client.topics().describe(name))));
         topics.forEach((name, topic) -> DeletionGuards.checkProtection(name, topic.configs()));
         if (!topics.isEmpty()) {
-            confirmation.ask(
-                    invocation,
-                    client,
-                    topics.keySet(),
-                    () -> topics.values().stream()
-                            .map(topic -> "topic " + topic.name() + " with "
-                                    + RecordLoss.all(new ClientAccess(client), topic)
-                                            .amount())
-                            .collect(Collectors.joining(", ")));
+            confirmation.ask(invocation, client, topics.keySet(), () -> loss(client, topics.values()));
         }
         return topics.keySet();
+    }
+
+    private static String loss(GokafkaClient client, Collection<Metadata.Topic> topics) {
+        List<Metadata.Topic> all = client.topics().list();
+        return topics.stream()
+                .map(topic -> "topic " + topic.name() + " with "
+                        + RecordLoss.all(new ClientAccess(client), topic).amount()
+                        + ScheduleNotes.ofDeletion(client, topic, all))
+                .collect(Collectors.joining(", "));
     }
 
     private boolean unlessMissing(Runnable call) {

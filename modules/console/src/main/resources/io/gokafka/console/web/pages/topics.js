@@ -8,6 +8,7 @@ import { Badge, Links, Loaded, Title } from '../ui.js';
 import { Partitions } from './brokers.js';
 import { GroupList } from './groups.js';
 import { Messages } from './messages.js';
+import { Schedules } from './schedules.js';
 import { SubjectList } from './schemas.js';
 import { Settings } from './settings.js';
 import { Write } from './write.js';
@@ -23,7 +24,7 @@ export const Topics = () => html`
   <${Title} text="Topics"><${Create} /><//>
   <${List} label="Topics" from="topics" search="Find a topic" sorts=${SORTS} flag=${['internal', 'Show internal topics']} inAddress
     empty="There is no topic to show yet. Create one, or produce a record." columns=${[
-    ['Topic', topic => html`<a href=${path`#/topics/${topic.name}`}>${topic.name}</a> ${Health(topic)}`],
+    ['Topic', topic => html`<a href=${path`#/topics/${topic.name}`}>${topic.name}</a> ${topic.scheduleTarget && html`<${Badge} kind="plain">schedule topic<//>`} ${Health(topic)}`],
     ['Partitions', topic => count(topic.partitions), 'right'],
     ['Records', topic => count(topic.records), 'right'],
     ['Size', topic => bytes(topic.bytes), 'right'],
@@ -49,12 +50,14 @@ function Create() {
     <//>`;
 }
 
-export function Topic({ name, tab = 'messages' }) {
+export function Topic({ name, tab: chosen }) {
   const at = path`topics/${name}`;
   const state = useApi(at);
+  const tab = chosen ?? (state.data?.scheduleTarget ? 'scheduled' : 'messages');
   const tabs = topic => new Map([
+    ...(topic.scheduleTarget ? [['Scheduled', html`<${Schedules} topic=${name} />`]] : []),
     ['Messages', html`<${Messages} topic=${topic} />`],
-    ['Partitions', html`<div class="row"><${Grow} at=${at} topic=${topic} /></div><${Partitions} from="${at}/partitions" />`],
+    ['Partitions', html`${!topic.scheduleTarget && html`<div class="row"><${Grow} at=${at} topic=${topic} /></div>`}<${Partitions} from="${at}/partitions" />`],
     ...(topic.tiered ? [['Tiering', html`<${Tiering} from="${at}/tiering" />`]] : []),
     ['Groups', html`<${GroupList} query=${{ topic: name }} empty="No group has committed an offset of this topic." />`],
     ['Schemas', html`<${SubjectList} query=${{ topic: name }} empty="No subject is named after this topic, as ${name}-value would be." />`],
@@ -63,11 +66,13 @@ export function Topic({ name, tab = 'messages' }) {
   return html`
     <${Title} text="Topic ${name}">${state.data && html`<${Write} topic=${name} /><${Delete} at=${at} name=${name} />`}<//>
     <${Loaded} state=${state}>${topic => html`
-      <p class="quiet">${summary(topic)} ${Health(topic)}</p>
+      <p class="quiet">${summary(topic)}${Target(topic)} ${Health(topic)}</p>
       <${Links} label="Topic" current="#/${at}/${tab}" links=${[...tabs(topic)].map(([key, { title }]) => [title, `#/${at}/${key}`])} />
       <div class="stack" key=${location.hash.split('?')[0]}>${tabs(topic).get(tab)?.content ?? html`<p>A topic has no such page. Choose one above.</p>`}</div>`}
     <//>`;
 }
+
+const Target = ({ scheduleTarget: name }) => name && html` · delivers to <a href=${path`#/topics/${name}`}>${name}</a>`;
 
 const summary = topic => [
   plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'), plural(topic.records, 'record'),

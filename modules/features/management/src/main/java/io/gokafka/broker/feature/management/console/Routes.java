@@ -40,6 +40,8 @@ final class Routes {
                 Route.of("GET topics/*/records", SHOWS_RECORDS, RecordCalls::read),
                 Route.of("POST topics/*/search", SHOWS_RECORDS, RecordCalls::read),
                 Route.of("POST topics/*/records", CHANGES, RecordCalls::write),
+                Route.of("GET topics/*/schedules", SHOWS_RECORDS, ScheduleCalls::list),
+                Route.of("POST topics/*/schedules/cancel", CHANGES, ScheduleCalls::cancel),
                 Route.of("GET groups", SHOWS, GroupCalls::list),
                 Route.of("GET groups/*", SHOWS, GroupCalls::describe),
                 Route.of("DELETE groups/*", CHANGES, GroupCalls::delete),

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
@@ -47,7 +48,8 @@ final class TopicCalls {
             DescribeUsage.Traffic rates,
             long groups,
             long lag,
-            boolean tiered) {}
+            boolean tiered,
+            Optional<String> scheduleTarget) {}
 
     private TopicCalls() {}
 
@@ -115,7 +117,8 @@ final class TopicCalls {
                 figures.rates(),
                 lags.getCount(),
                 Math.max(0, lags.getMax()),
-                Tiering.isOnIn(topic.configs()));
+                Tiering.isOnIn(topic.configs()),
+                ScheduledRecords.targetOf(topic.configs()));
     }
 
     static Object partitions(Call call) throws InterruptedException {

@@ -1,0 +1,102 @@
+package io.gokafka.cli.command.records;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.record.Header;
+import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.args.Values;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.client.GokafkaClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The flags of {@code produce} that give records a due time. */
+final class ScheduleOptions {
+    @Parameter(
+            names = "--deliver-at",
+            order = 30,
+            placeholder = "TIME",
+            description = "For a schedule topic: when to deliver the records, such as 2027-03-01T09:00:00Z")
+    private @Nullable String time;
+
+    @Parameter(
+            names = "--deliver-in",
+            order = 31,
+            placeholder = "SPAN",
+            description = "For a schedule topic: deliver each record this long after it is written, such as 90s or 3d")
+    private @Nullable String span;
+
+    /** The headers of the next record. A span counts from each record, because a pipe can stay open for days. */
+    Supplier<List<Header>> headers(List<Header> others, InstantSource clock) {
+        boolean hasHeader = others.stream().anyMatch(header -> header.key().equals(ScheduledRecords.DELIVER_AT));
+        if ((time != null && span != null) || (isUsed() && hasHeader)) {
+            throw CliException.usage(
+                    "--deliver-at, --deliver-in and a header deliver-at exclude each other; give one of them");
+        }
+        if (span != null) {
+            Duration delay = delay(span);
+            return () -> withTime(others, clock.instant().plus(delay));
+        }
+        List<Header> all = time == null ? others : withTime(others, Instant.ofEpochMilli(Values.dueTime(flag(), time)));
+        return () -> all;
+    }
+
+    void checkKeys(boolean hasKeys) {
+        if (isUsed() && !hasKeys) {
+            throw CliException.usage(
+                    flag() + " needs a key for each record; add --key, --key-separator or --input json");
+        }
+    }
+
+    /** An ordinary topic ignores the header, and a producer would create a missing topic as an ordinary topic. */
+    void checkTopic(GokafkaClient client, String topic) {
+        if (!isUsed()) {
+            return;
+        }
+        try {
+            if (ScheduledRecords.targetOf(client.topics().describe(topic).configs())
+                    .isEmpty()) {
+                throw refusal("topic " + topic + " would deliver the records at once", topic + ".later", topic);
+            }
+        } catch (RequestException e) {
+            throw e.code() == ErrorCode.UNKNOWN_TOPIC
+                    ? refusal("topic " + topic + " does not exist", topic, "TARGET")
+                    : e;
+        }
+    }
+
+    private CliException refusal(String cause, String topic, String target) {
+        return CliException.failed(flag() + " needs a schedule topic, and " + cause
+                + "; nothing was written. Write to a topic of 'gokafka schedules list', or run: gokafka topics create "
+                + topic + " --config cleanup.policy=compact --config schedule.target=" + target);
+    }
+
+    boolean isUsed() {
+        return time != null || span != null;
+    }
+
+    private String flag() {
+        return time != null ? "--deliver-at" : "--deliver-in";
+    }
+
+    /** A number without a unit would be milliseconds, and would deliver the record too early. */
+    private static Duration delay(String text) {
+        if (!text.matches("\\d{1,11}(ms|s|m|min|h|d)")) {
+            throw CliException.usage("--deliver-in is '" + text
+                    + "'; give a whole number with one of the units ms, s, m, h, d, such as 90s or 3d");
+        }
+        return Quantities.duration(text);
+    }
+
+    private static List<Header> withTime(List<Header> others, Instant due) {
+        return Stream.concat(others.stream(), Stream.of(ScheduledRecords.deliverAt(due)))
+                .toList();
+    }
+}

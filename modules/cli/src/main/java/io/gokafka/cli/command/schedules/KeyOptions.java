@@ -1,0 +1,25 @@
+package io.gokafka.cli.command.schedules;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.text.Texts;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/** How the keys on a command line are written. */
+final class KeyOptions {
+    @Parameter(names = "--base64", order = 10, description = "KEY is Base64, for a key that is no text")
+    private boolean isBase64;
+
+    byte[] bytes(String key) {
+        if (key.isEmpty()) {
+            throw CliException.usage("KEY is empty; give the key of a scheduled record");
+        }
+        try {
+            return isBase64 ? Base64.getDecoder().decode(key) : key.getBytes(StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException _) {
+            throw CliException.usage(
+                    "'" + Texts.printable(key) + "' is no Base64; leave out --base64 for a key that is text");
+        }
+    }
+}

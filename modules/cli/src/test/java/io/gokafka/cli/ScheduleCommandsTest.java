@@ -1,0 +1,231 @@
+package io.gokafka.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.record.Murmur2;
+import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.api.request.CancelSchedule;
+import io.gokafka.api.request.CancelSchedule.Outcome;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListSchedules;
+import io.gokafka.api.request.ListSchedules.Schedule;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.RequestException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ScheduleCommandsTest {
+    private static final String TIME = "2027-03-01T09:00:00Z";
+    private static final long DUE = Instant.parse(TIME).toEpochMilli();
+
+    private final FakeCluster cluster =
+            new FakeCluster().withTopic("mails", 1).withTopic("later", 3).withTopic(scheduleTopic("later"));
+
+    @Test
+    void shortPagesOfPartitionsAreMergedWithoutGapsOrRepeats() {
+        Random random = new Random(1);
+        List<Schedule> all = IntStream.range(0, 200)
+                .mapToObj(i ->
+                        new Schedule(("key" + i).getBytes(UTF_8), DUE + random.nextInt(8), random.nextInt(3), i, 1))
+                .sorted(Comparator.comparingLong(Schedule::deliverAt).thenComparingInt(Schedule::partition))
+                .toList();
+        holds(all);
+
+        for (int limit : List.of(0, 1, 7, 199, 200, 201)) {
+            String out = run("schedules list later --limit " + limit).out();
+            assertEquals(
+                    all.stream()
+                            .limit(limit)
+                            .map(each -> new String(each.key(), UTF_8))
+                            .toList(),
+                    Pattern.compile("key\\d+")
+                            .matcher(out)
+                            .results()
+                            .map(match -> match.group())
+                            .toList());
+            assertEquals(limit < 200, out.contains("More records wait"), out);
+        }
+    }
+
+    @Test
+    void listShowsCausesOnceAndKeysThatCanBeTyped() {
+        holds(List.of(new Schedule(new byte[] {0, 0, 27}, DUE, 2, 5, 6)));
+
+        assertEquals("""
+                Target:        mails
+                Waiting:       1
+                Lateness:      2s
+                Problem:       paused
+                Last refusal:  no zone
+
+                DUE                   KEY            VALUE BYTES  PARTITION  OFFSET
+                2027-03-01T09:00:00Z  AAAb (Base64)            6          2       5
+                """, run("schedules list later").out());
+        assertTrue(run("schedules list later --output json").out().contains("\"keyBase64\":\"AAAb\""));
+        assertFalse(run("schedules list later --from " + (DUE + 1)).out().contains("AAAb"));
+    }
+
+    @Test
+    void topicThatCannotBeReadHidesNoOtherTopic() {
+        cluster.withTopic(scheduleTopic("secret"));
+        holds(List.of(new Schedule(new byte[] {1}, DUE, 2, 5, 6)));
+
+        assertEquals("""
+                TOPIC   TARGET  WAITING  NEXT DUE              LATENESS  PROBLEM
+                later   mails         1  2027-03-01T09:00:00Z  2s        paused
+                secret  mails         -  -                     -         the topic cannot be read: denied
+                """, run("schedules list").out());
+    }
+
+    @Test
+    void cancellationSucceedsOnlyWithAnEffect() {
+        cluster.answering(CancelSchedule.class, request -> {
+            assertEquals(Murmur2.partition(request.key(), 3), request.partition());
+            return new CancelSchedule.Result(Outcome.valueOf(new String(request.key(), UTF_8)));
+        });
+
+        assertEquals(0, run("schedules cancel later --base64 Q0FOQ0VMTEVE").code());
+        assertRefused(1, "nothing was cancelled for NOT_WAITING", "schedules cancel later NOT_WAITING CANCELLED");
+        assertRefused(1, "may have been delivered", "schedules cancel later UNCERTAIN");
+        assertEquals(4, cluster.asked(CancelSchedule.class).size());
+    }
+
+    @Test
+    void cancellationThatIsRepeatedAfterALostAnswerIsUncertain() {
+        Map.of(ErrorCode.INDETERMINATE, "may have been delivered", ErrorCode.OVERLOADED, "nothing was cancelled")
+                .forEach((code, expected) -> {
+                    AtomicBoolean isFirst = new AtomicBoolean(true);
+                    cluster.answering(CancelSchedule.class, _ -> {
+                        if (isFirst.getAndSet(false)) {
+                            throw new RequestException(code, "failed");
+                        }
+                        return new CancelSchedule.Result(Outcome.NOT_WAITING);
+                    });
+                    assertRefused(1, expected, "schedules cancel later a");
+                });
+    }
+
+    @Test
+    void eachKindOfInputGetsTheDueTime() {
+        for (String input : List.of("--key a value", "--key-separator :", "--input json")) {
+            assertEquals(DUE, producedTime(input + " --deliver-at 2027-03-01T10:00:00+01:00"));
+            long before = System.currentTimeMillis();
+            long written = producedTime(input + " --deliver-in 3d")
+                    - Duration.ofDays(3).toMillis();
+            assertTrue(before <= written && written <= System.currentTimeMillis() + 1, input);
+        }
+    }
+
+    @Test
+    void nothingIsWrittenThatWouldBeDeliveredAtTheWrongTime() {
+        assertRefused(1, "schedule.target=mails", "produce mails --key a value --deliver-in 1h");
+        assertRefused(1, "does not exist", "produce missing --input json --deliver-in 1h");
+        assertRefused(2, "units", "produce later --key a value --deliver-in 3600");
+        assertRefused(2, "no zone", "produce later --key a value --deliver-at 2027-03-01T09:00:00");
+        assertRefused(2, "exclude each other", "produce later --key a value --deliver-in 1h --deliver-at " + TIME);
+        assertRefused(2, "needs a key", "produce later value --deliver-in 1h");
+
+        assertEquals(List.of(), cluster.asked(Produce.class));
+        assertFalse(cluster.asked(Metadata.class).stream().anyMatch(Metadata::create));
+    }
+
+    @Test
+    void ownerAndPauseAreNoDrift() {
+        Shell.Result result = apply("later: {config: {schedule.target: mails}}");
+
+        assertEquals(0, result.code(), result.out() + result.err());
+        String exported = run("export --only topics").out();
+        assertTrue(exported.contains("schedule.target") && !exported.contains("schedule.owner"), exported);
+    }
+
+    @Test
+    void chainInAFileIsRefusedBeforeTheFirstChange() {
+        Shell.Result result = apply("a: {config: {schedule.target: b}}, b: {config: {schedule.target: mails}}");
+
+        assertTrue(result.err().contains("names the schedule topic b"), result.err());
+        assertEquals(List.of(), cluster.asked(CreateTopic.class));
+    }
+
+    private Shell.Result apply(String topics) {
+        return new Shell(cluster).input("topics: {" + topics + "}").run("apply", "-", "--prune", "--check");
+    }
+
+    private long producedTime(String flags) {
+        Shell.Result result = run("produce later " + flags);
+        assertEquals(0, result.code(), result.err());
+        var header = cluster.asked(Produce.class)
+                .getLast()
+                .batch()
+                .records()
+                .getFirst()
+                .headers()
+                .getLast();
+        assertEquals("deliver-at", header.key());
+        return ScheduledRecords.parseTime(new String(Objects.requireNonNull(header.value()), UTF_8));
+    }
+
+    /** Each partition cuts its pages at another length, as for records of different sizes. */
+    private void holds(List<Schedule> sorted) {
+        cluster.answering(ListSchedules.class, request -> {
+            if (!request.topic().equals("later")) {
+                throw new RequestException(ErrorCode.TOPIC_DENIED, "denied");
+            }
+            List<Schedule> own = sorted.stream()
+                    .filter(each -> each.partition() == request.partition())
+                    .toList();
+            List<Schedule> rest = own.stream()
+                    .filter(each -> each.deliverAt() > request.fromTime()
+                            || (each.deliverAt() == request.fromTime() && each.offset() >= request.fromOffset()))
+                    .toList();
+            int size = Math.min(request.limit(), 2 + 9 * request.partition());
+            return new ListSchedules.Result(
+                    "mails",
+                    own.size(),
+                    Duration.ofSeconds(request.partition()),
+                    "paused",
+                    rest.stream().limit(size).toList(),
+                    rest.size() > size,
+                    request.partition() == 1 ? "no zone" : "");
+        });
+    }
+
+    private void assertRefused(int code, String message, String line) {
+        Shell.Result result = run(line);
+        assertEquals(code, result.code(), result.err());
+        assertTrue(result.err().contains(message), result.err());
+    }
+
+    private Shell.Result run(String line) {
+        return new Shell(cluster).input("{\"key\":\"a\",\"value\":\"b\"}\n").run(line.split(" "));
+    }
+
+    private static Metadata.Topic scheduleTopic(String name) {
+        List<BrokerId> replicas = List.of(new BrokerId("node1"));
+        return new Metadata.Topic(
+                name,
+                new UUID(1, name.hashCode()),
+                1,
+                Map.of("schedule.target", "mails", "schedule.owner", "ann@127.0.0.1", "schedule.paused", "true"),
+                IntStream.range(0, 3)
+                        .mapToObj(
+                                i -> new Metadata.Partition(i, Optional.of(replicas.getFirst()), 1, replicas, replicas))
+                        .toList());
+    }
+}

@@ -1,0 +1,77 @@
+// The records that wait in a schedule topic.
+import { html, useState } from '../lib.js';
+import { call, path, useApi } from '../api.js';
+import { recordLink } from '../address.js';
+import { bytes, count, sentence, span, time, visible } from '../format.js';
+import { Change, Check, Field, valuesOf } from '../forms.js';
+import { Table } from '../table.js';
+import { Figures, Loaded } from '../ui.js';
+
+const LONGEST_KEY = 200;
+const LATE_MILLIS = 60000;
+
+const OUTCOMES = {
+  cancelled: key => `Cancelled ${key}.`,
+  not_waiting: key => `Nothing was cancelled for ${key}: the record was delivered or cancelled before.`,
+  uncertain: key => `No record waits for ${key} now, but the record may have been delivered first. Look in the target topic.`,
+};
+
+const shortened = text => (text.length > LONGEST_KEY ? `${text.slice(0, LONGEST_KEY)}…` : text);
+const keyOf = ({ key, keyBase64 }) => (key == null ? `${shortened(keyBase64)} (Base64)` : visible(shortened(key)));
+
+export function Schedules({ topic }) {
+  const at = path`topics/${topic}/schedules`;
+  const [{ key = '', base64 }, setSearch] = useState({});
+  const [cursors, setCursors] = useState([]);
+  const [warning, setWarning] = useState(); // outlasts the row, whose dialog goes with the next refresh
+  const state = useApi(at, key ? { [base64 ? 'keyBase64' : 'key']: key } : { cursor: cursors.at(-1) ?? '' });
+  const find = event => {
+    event.preventDefault();
+    setSearch(valuesOf(event.target));
+    setCursors([]);
+  };
+  const cancel = async row => {
+    const { outcome } = await call('POST', `${at}/cancel`, { keyBase64: row.keyBase64 });
+    const message = OUTCOMES[outcome](keyOf(row));
+    setWarning(outcome !== 'cancelled' && message);
+    return message;
+  };
+  const empty = key ? 'No record of this key waits. Type the whole key.' : cursors.length ? 'No later record waits.' : 'No record waits.';
+  return html`
+    ${state.data && Summary(state.data)}
+    ${warning && html`<p class="notice warn">${warning}</p>`}
+    <form class="row controls" onSubmit=${find}>
+      <${Field} label="Find a key" name="key" type="search" />
+      <${Check} label="Base64" name="base64" />
+      <button>Find</button>
+    </form>
+    <${Loaded} state=${state}>${({ schedules, cursor }) => html`
+      ${schedules.length ? html`<${Waiting} topic=${topic} rows=${schedules} cancel=${cancel} />` : html`<p class="card quiet">${empty}</p>`}
+      <${Steps} cursors=${cursors} next=${cursor} go=${setCursors} />`}
+    <//>`;
+}
+
+const Summary = ({ waiting, latenessMillis, problems, lastRefusals }) => html`
+  <${Figures} all=${[['Waiting', count(waiting)], ['Lateness', span(latenessMillis / 1000), latenessMillis > LATE_MILLIS]]} />
+  ${problems.map(problem => html`<p class="notice bad">${visible(sentence(problem))}</p>`)}
+  ${lastRefusals.map(refusal => html`<p class="notice warn">${visible(sentence(`last refusal: ${refusal}`))}</p>`)}`;
+
+const Waiting = ({ topic, rows, cancel }) => html`
+  <${Table} label="Scheduled records" rows=${rows} id=${row => row.keyBase64} columns=${[
+    ['Key', row => html`<a href=${recordLink(topic, row.partition, row.offset)}>${keyOf(row)}</a>`],
+    ['Due, in local time', row => time(row.deliverAt), 'wide'],
+    ['Value', row => bytes(row.valueBytes), 'right'],
+    ['', row => html`
+      <${Change} label="Cancel" title="Cancel ${keyOf(row)}" submit="Do not deliver" dismiss="Keep" danger action=${() => cancel(row)}>
+        <p>The record is due at ${time(row.deliverAt)}. A cancelled record is never delivered.</p>
+      <//>`, 'right'],
+  ]} />`;
+
+/** `cursors` has the beginning of each page after the first page, up to the page that is shown. */
+function Steps({ cursors, next, go }) {
+  const step = (text, to) => html`<button type="button" aria-disabled=${!to} onClick=${() => to && go(to)}>${text}</button>`;
+  return (next || cursors.length > 0) && html`
+    <div class="row">
+      ${step('Earlier', cursors.length > 0 && cursors.slice(0, -1))}${step('Later', next && next !== cursors.at(-1) && [...cursors, next])}
+    </div>`;
+}
