@@ -1,5 +1,6 @@
 package io.gokafka.broker.config;
 
+import io.gokafka.broker.feature.schedule.ScheduleFeature;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -157,7 +158,7 @@ class ConfigReferenceTest {
         sections.add(new Section("Share groups", ShareSettings.KEYS));
         sections.add(new Section("The state of share groups", ShareFeature.KEYS));
         sections.add(new Section("Transactions", TransactionSettings.KEYS));
-        sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
+        sections.add(new Section("Scheduled records", new ScheduleFeature().settings())); sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
         sections.add(new Section("Schema registry", SchemaKeys.ALL));
         sections.add(new Section("Links", LinksFeature.KEYS));
         sections.add(new Section("Backups", BackupsFeature.KEYS));

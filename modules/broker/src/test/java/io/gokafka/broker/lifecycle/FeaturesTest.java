@@ -1,5 +1,9 @@
 package io.gokafka.broker.lifecycle;
 
+import io.gokafka.api.request.ListSchedules;
+import io.gokafka.broker.feature.schedule.ScheduleFeature;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.record.RecordBatchBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -196,7 +200,17 @@ final class FeaturesTest {
     }
 
     @Test
-    void aBrokerWithoutBackupsServesItsStatus() {
+    void aBrokerWithoutSchedulesServesRecordsAndTakesNoSchedule() {
+start(without(ScheduleFeature.class));
+assertServesRecords();
+Await.until("the cluster has schedule topics", () -> tryAsk(new CreateTopic("later", 1, 1, Map.of("cleanup.policy", "compact", "schedule.target", TOPIC), false)).isPresent());
+
+assertMissing(new ListSchedules("later", 0, 1));
+Produce cancellation = new Produce("later", 0, Acks.ALL, RecordBatchBuilder.single(0, new byte[1], null, List.of()), Duration.ofSeconds(20));
+assertEquals(ErrorCode.UNSUPPORTED, assertThrows(RequestException.class, () -> ask(cancellation)).code());
+}
+
+@Test void aBrokerWithoutBackupsServesItsStatus() {
         start(without(BackupsFeature.class));
 
         assertEquals(Optional.empty(), ask(new DescribeStatus()).backups());

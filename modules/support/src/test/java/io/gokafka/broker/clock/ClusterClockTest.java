@@ -58,7 +58,19 @@ class ClusterClockTest {
     }
 
     @Test
-    void aJumpDuringAComparisonHasNoEffect() {
+    void aClockThatIsSecondsAheadReachesNoTimeEarly() {
+first().ahead = Duration.ofSeconds(3);
+assertEquals(BrokerClock.UNKNOWN, first().clock.strictlyReachedMillis());
+machines.compare();
+assertEquals(machines.now(), first().clock.strictlyReachedMillis());
+
+machines.get(2).stop();
+machines.compare();
+assertEquals(machines.now(), first().clock.strictlyReachedMillis());
+assertEquals(machines.now(), machines.get(1).clock.strictlyReachedMillis());
+}
+
+@Test void aJumpDuringAComparisonHasNoEffect() {
         first().whileAsking = () -> first().ahead = YEAR;
         machines.compare();
         assertRight(first());
