@@ -1,6 +1,5 @@
 package io.gokafka.broker.config;
 
-import io.gokafka.broker.feature.schedule.ScheduleFeature;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import io.gokafka.broker.feature.balance.BalanceSettings;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.links.LinksFeature;
+import io.gokafka.broker.feature.schedule.ScheduleFeature;
 import io.gokafka.broker.feature.schema.SchemaKeys;
 import io.gokafka.broker.feature.share.ShareFeature;
 import io.gokafka.broker.feature.tiering.TieringFeature;
@@ -158,7 +158,8 @@ class ConfigReferenceTest {
         sections.add(new Section("Share groups", ShareSettings.KEYS));
         sections.add(new Section("The state of share groups", ShareFeature.KEYS));
         sections.add(new Section("Transactions", TransactionSettings.KEYS));
-        sections.add(new Section("Scheduled records", new ScheduleFeature().settings())); sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
+        sections.add(new Section("Scheduled records", new ScheduleFeature().settings()));
+        sections.add(new Section("Balance and repair", BalanceSettings.KEYS));
         sections.add(new Section("Schema registry", SchemaKeys.ALL));
         sections.add(new Section("Links", LinksFeature.KEYS));
         sections.add(new Section("Backups", BackupsFeature.KEYS));

@@ -1,9 +1,5 @@
 package io.gokafka.broker.lifecycle;
 
-import io.gokafka.api.request.ListSchedules;
-import io.gokafka.broker.feature.schedule.ScheduleFeature;
-import io.gokafka.api.request.RequestException;
-import io.gokafka.api.record.RecordBatchBuilder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +10,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.CommitOffsets;
@@ -35,12 +32,14 @@ import io.gokafka.api.request.FindTransactionCoordinator;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.ConfigLoader;
@@ -55,6 +54,7 @@ import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
+import io.gokafka.broker.feature.schedule.ScheduleFeature;
 import io.gokafka.broker.feature.schema.SchemaFeature;
 import io.gokafka.broker.feature.share.ShareFeature;
 import io.gokafka.broker.feature.transaction.TransactionFeature;
@@ -201,16 +201,28 @@ final class FeaturesTest {
 
     @Test
     void aBrokerWithoutSchedulesServesRecordsAndTakesNoSchedule() {
-start(without(ScheduleFeature.class));
-assertServesRecords();
-Await.until("the cluster has schedule topics", () -> tryAsk(new CreateTopic("later", 1, 1, Map.of("cleanup.policy", "compact", "schedule.target", TOPIC), false)).isPresent());
+        start(without(ScheduleFeature.class));
+        assertServesRecords();
+        Await.until(
+                "the cluster has schedule topics",
+                () -> tryAsk(new CreateTopic(
+                                "later", 1, 1, Map.of("cleanup.policy", "compact", "schedule.target", TOPIC), false))
+                        .isPresent());
 
-assertMissing(new ListSchedules("later", 0, 1));
-Produce cancellation = new Produce("later", 0, Acks.ALL, RecordBatchBuilder.single(0, new byte[1], null, List.of()), Duration.ofSeconds(20));
-assertEquals(ErrorCode.UNSUPPORTED, assertThrows(RequestException.class, () -> ask(cancellation)).code());
-}
+        assertMissing(new ListSchedules("later", 0, 1));
+        Produce cancellation = new Produce(
+                "later",
+                0,
+                Acks.ALL,
+                RecordBatchBuilder.single(0, new byte[1], null, List.of()),
+                Duration.ofSeconds(20));
+        assertEquals(
+                ErrorCode.UNSUPPORTED,
+                assertThrows(RequestException.class, () -> ask(cancellation)).code());
+    }
 
-@Test void aBrokerWithoutBackupsServesItsStatus() {
+    @Test
+    void aBrokerWithoutBackupsServesItsStatus() {
         start(without(BackupsFeature.class));
 
         assertEquals(Optional.empty(), ask(new DescribeStatus()).backups());

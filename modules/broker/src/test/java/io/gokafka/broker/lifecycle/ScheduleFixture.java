@@ -1,212 +1,326 @@
 package io.gokafka.broker.lifecycle;
 
-import io.gokafka.api.request.Requests;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.memory.MemoryAccount;
-import java.time.Instant;
-import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.api.record.Header;
+import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
-import io.gokafka.api.request.Produce;
-import io.gokafka.api.transport.TopicDirectory;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.ArrayList;
-import io.gokafka.broker.partition.StoredBatches;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.List;
-import io.gokafka.api.request.RequestContext;
-import java.util.stream.Stream;
-import java.util.HashMap;
-import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
-import io.gokafka.broker.request.Kernel;
-import io.gokafka.api.request.InitProducer;
-import io.gokafka.broker.config.ConfigLoader;
-import io.gokafka.broker.partition.PartitionReader;
-import java.nio.file.Path;
-import io.gokafka.broker.partition.LoadedBatches;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import org.junit.jupiter.api.BeforeAll;
-import io.gokafka.api.request.AlterTopicConfig;
-import io.gokafka.api.request.Request;
-import java.util.Optional;
-import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.Acks;
-import io.gokafka.broker.request.ClusterCaller;
-import org.junit.jupiter.api.AfterAll;
-import io.gokafka.api.request.FindTransactionCoordinator;
-import io.gokafka.api.request.RequestException;
-import java.util.concurrent.CompletableFuture;
-import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.record.Header;
-import java.util.function.Predicate;
-import java.io.UncheckedIOException;
-import io.gokafka.api.request.Response;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.gokafka.api.request.ProducerIdentity;
-import io.gokafka.api.request.Isolation;
-import java.io.InputStream;
-import java.util.Map;
-import io.gokafka.api.request.TransactionRef;
-import java.nio.charset.StandardCharsets;
 import io.gokafka.api.request.EndTransaction;
-import java.io.IOException;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListSchedules;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.ProducerIdentity;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.request.TransactionRef;
+import io.gokafka.api.transport.TopicDirectory;
+import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.extension.BrokerFeature;
-import org.junit.jupiter.api.function.Executable;
-import io.gokafka.broker.partition.Partition;
-import java.net.Proxy;
-import java.net.URI;
-import io.gokafka.api.record.Record;
+import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.ProbeFeature;
 import io.gokafka.broker.feature.BuiltInFeatures;
+import io.gokafka.broker.partition.LoadedBatches;
+import io.gokafka.broker.partition.Partition;
+import io.gokafka.broker.partition.PartitionReader;
+import io.gokafka.broker.partition.StoredBatches;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.request.Kernel;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
 /** A whole broker in this JVM. Each test has its own schedule topic {@link #later}, whose target is {@link #target}. */
 @SuppressWarnings("NullAway.Init") // the fields are set before the tests
 abstract class ScheduleFixture {
-static final int MAX_WAITING = 2000;
-static final String PAST = "2020-01-01T00:00:00Z";
-static final String FUTURE = Instant.now().plus(Duration.ofDays(3)).toString();
-private static final Duration TIMEOUT = Duration.ofSeconds(30);
-private static final AtomicInteger TESTS = new AtomicInteger();
+    static final int MAX_WAITING = 2000;
+    static final String PAST = "2020-01-01T00:00:00Z";
 
-static Kernel kernel;
-static FeatureContext features;
-private static RunningBroker broker;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final AtomicInteger TESTS = new AtomicInteger();
 
-/** Sees each produce request and each end of a transaction before its handler, and may refuse the request. */
-static volatile Consumer<Request<?>> interceptor = _ -> {};
+    static Kernel kernel;
+    static FeatureContext features;
+    private static RunningBroker broker;
 
-final String target = "mails" + TESTS.incrementAndGet();
-final String later = target + ".later";
+    /** Sees each produce request and each end of a transaction before its handler, and may refuse the request. */
+    static volatile Consumer<Request<?>> interceptor = _ -> {};
 
-@BeforeAll static void start(@TempDir Path folder) {
-Map<String, String> settings = new HashMap<>(Map.of("data-dir", folder.toString(), "raft-addr", "127.0.0.1:" + FreePorts.next(), "grpc-addr", "127.0.0.1:0", "http-addr", "127.0.0.1:0", "transports", "grpc", "founding-wait", "0ms", "shutdown-timeout", "0ms"));
-settings.putAll(Map.of("security", "allowed", "auto-create-topics", "false", "transactions-topic-partitions", "1", "schedule-max-waiting", Integer.toString(MAX_WAITING)));
-List<BrokerFeature> all = new ArrayList<>(BuiltInFeatures.all());
-all.add(new ProbeFeature(context -> {
-features = context;
-kernel = context.kernel();
-context.requests().addCase(Produce.class, ScheduleFixture::intercept, (_, _) -> new CompletableFuture<>());
-context.requests().addCase(EndTransaction.class, ScheduleFixture::intercept, (_, _) -> new CompletableFuture<>());
-}));
-broker = BrokerStartup.start(ConfigLoader.load(Optional.empty(), Map.of(), settings), Plugins.discover(List.of()), all, "test");
-Await.result(broker.ready());
-Await.until("the feature level", () -> kernel.metadata().image().level().includes(FeatureLevel.GUARDS));
-}
+    final String future = Instant.now().plus(Duration.ofDays(3)).toString();
+    final String target = "mails" + TESTS.incrementAndGet();
+    final String later = target + ".later";
 
-private static boolean intercept(Request<?> request) { interceptor.accept(request); return false; }
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "data-dir",
+                folder.toString(),
+                "raft-addr",
+                "127.0.0.1:" + FreePorts.next(),
+                "grpc-addr",
+                "127.0.0.1:0",
+                "http-addr",
+                "127.0.0.1:0",
+                "transports",
+                "grpc",
+                "founding-wait",
+                "0ms",
+                "shutdown-timeout",
+                "0ms"));
+        settings.putAll(Map.of(
+                "security",
+                "allowed",
+                "auto-create-topics",
+                "false",
+                "transactions-topic-partitions",
+                "1",
+                "schedule-max-waiting",
+                Integer.toString(MAX_WAITING)));
+        List<BrokerFeature> all = new ArrayList<>(BuiltInFeatures.all());
+        all.add(new ProbeFeature(context -> {
+            features = context;
+            kernel = context.kernel();
+            context.requests().addCase(Produce.class, ScheduleFixture::intercept, (_, _) -> new CompletableFuture<>());
+            context.requests()
+                    .addCase(EndTransaction.class, ScheduleFixture::intercept, (_, _) -> new CompletableFuture<>());
+        }));
+        broker = BrokerStartup.start(
+                ConfigLoader.load(Optional.empty(), Map.of(), settings), Plugins.discover(List.of()), all, "test");
+        Await.result(broker.ready());
+        Await.until("the feature level", () -> kernel.metadata().image().level().includes(FeatureLevel.GUARDS));
+    }
 
-@AfterAll static void stop() { broker.close(); }
+    private static boolean intercept(Request<?> request) {
+        interceptor.accept(request);
+        return false;
+    }
 
-@AfterEach void freeTheIndex() {
-interceptor = _ -> {};
-kernel.metadata().image().topic(later).ifPresent(_ -> ask(new DeleteTopic(later)));
-Await.until("the scheduler has ended", () -> !metrics().contains("gokafka_schedules_waiting{"));
-}
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
 
-/** Runs an action once, before the first matching request. */
-static void before(Predicate<Request<?>> matches, Consumer<Request<?>> action) {
-interceptor = request -> { if (matches.test(request)) { interceptor = _ -> {}; action.accept(request); } };
-}
+    @AfterEach
+    void freeTheIndex() {
+        interceptor = _ -> {};
+        kernel.metadata().image().topic(later).ifPresent(_ -> ask(new DeleteTopic(later)));
+        Await.until("the scheduler has ended", () -> !metrics().contains("gokafka_schedules_waiting{"));
+    }
 
-static boolean isDeliveryTo(String topic, Request<?> request) {
-return request instanceof Produce produce && produce.topic().equals(topic) && produce.transaction().filter(ref -> ref.transactionalId().startsWith("gokafka-schedules-")).isPresent();
-}
+    /** Runs an action once, before the first matching request. */
+    static void before(Predicate<Request<?>> matches, Consumer<Request<?>> action) {
+        interceptor = request -> {
+            if (matches.test(request)) {
+                interceptor = _ -> {};
+                action.accept(request);
+            }
+        };
+    }
 
-void createBoth(String... settings) { createTarget(); ask(creation(1, settings)); }
+    static boolean isDeliveryTo(String topic, Request<?> request) {
+        return request instanceof Produce produce
+                && produce.topic().equals(topic)
+                && produce.transaction()
+                        .filter(ref -> ref.transactionalId().startsWith("gokafka-schedules-"))
+                        .isPresent();
+    }
 
-void createTarget() { ask(new CreateTopic(target, 1, 1, Map.of(), false)); }
+    void createBoth(String... settings) {
+        createTarget();
+        ask(creation(1, settings));
+    }
 
-CreateTopic creation(int partitions, String... settings) {
-Map<String, String> configs = new HashMap<>(Map.of("cleanup.policy", "compact", "schedule.target", target));
-Stream.of(settings).map(setting -> setting.split("=", 2)).forEach(pair -> configs.put(pair[0], pair[1]));
-return new CreateTopic(later, partitions, 1, configs, false);
-}
+    void createTarget() {
+        ask(new CreateTopic(target, 1, 1, Map.of(), false));
+    }
 
-static AlterTopicConfig setting(String topic, String name, String value) {
-return new AlterTopicConfig(topic, List.of(new AlterTopicConfig.Change(name, AlterTopicConfig.Operation.SET, Optional.of(value))), false, false);
-}
+    CreateTopic creation(int partitions, String... settings) {
+        Map<String, String> configs = new HashMap<>(Map.of("cleanup.policy", "compact", "schedule.target", target));
+        Stream.of(settings).map(setting -> setting.split("=", 2)).forEach(pair -> configs.put(pair[0], pair[1]));
+        return new CreateTopic(later, partitions, 1, configs, false);
+    }
 
-void resume() { ask(setting(later, "schedule.paused", "false")); }
+    static AlterTopicConfig setting(String topic, String name, String value) {
+        return new AlterTopicConfig(
+                topic,
+                List.of(new AlterTopicConfig.Change(name, AlterTopicConfig.Operation.SET, Optional.of(value))),
+                false,
+                false);
+    }
 
-static Record at(String time, String key, String value, Header... more) {
-return new Record(0, 0, bytes(key), bytes(value), Stream.concat(Stream.of(Header.of("deliver-at", time)), Stream.of(more)).toList());
-}
+    void resume() {
+        ask(setting(later, "schedule.paused", "false"));
+    }
 
-static Record tombstone(String key) { return new Record(0, 0, bytes(key), null, List.of()); }
+    static Record at(String time, String key, String value, Header... more) {
+        return new Record(
+                0,
+                0,
+                bytes(key),
+                bytes(value),
+                Stream.concat(Stream.of(Header.of("deliver-at", time)), Stream.of(more))
+                        .toList());
+    }
 
-static byte[] bytes(String text) { return text.getBytes(StandardCharsets.UTF_8); }
+    static Record tombstone(String key) {
+        return new Record(0, 0, bytes(key), null, List.of());
+    }
 
-void send(Record... records) { ask(produce(0, records)); }
+    static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
 
-Produce produce(int partition, Record... records) { return new Produce(later, partition, Acks.ALL, batch(new RecordBatchBuilder(256), records), TIMEOUT); }
+    void send(Record... records) {
+        ask(produce(0, records));
+    }
 
-/** Writes records in a new transaction. The result commits or aborts that transaction. */
-Consumer<Boolean> sendInTransaction(Record... records) {
-String id = "client" + TESTS.incrementAndGet();
-ask(new FindTransactionCoordinator(id));
-InitProducer.Result granted = ask(new InitProducer(Optional.of(new InitProducer.Transactional(id, Duration.ofMinutes(5), Optional.empty()))));
-RecordBatchBuilder builder = new RecordBatchBuilder(256).producer(granted.producerId(), granted.producerEpoch(), 0).transactional();
-ask(new Produce(later, Optional.empty(), 0, Acks.ALL, batch(builder, records), TIMEOUT, Optional.of(new TransactionRef(id, true))));
-return commits -> ask(new EndTransaction(id, new ProducerIdentity(granted.producerId(), granted.producerEpoch()), commits, true));
-}
+    Produce produce(int partition, Record... records) {
+        return new Produce(later, partition, Acks.ALL, batch(new RecordBatchBuilder(256), records), TIMEOUT);
+    }
 
-private static RecordBatch batch(RecordBatchBuilder builder, Record... records) {
-Stream.of(records).forEach(record -> builder.append(System.currentTimeMillis(), record.key(), record.value(), record.headers()));
-return builder.build();
-}
+    /** Writes records in a new transaction. The result commits or aborts that transaction. */
+    Consumer<Boolean> sendInTransaction(Record... records) {
+        String id = "client" + TESTS.incrementAndGet();
+        ask(new FindTransactionCoordinator(id));
+        InitProducer.Result granted = ask(new InitProducer(
+                Optional.of(new InitProducer.Transactional(id, Duration.ofMinutes(5), Optional.empty()))));
+        RecordBatchBuilder builder = new RecordBatchBuilder(256)
+                .producer(granted.producerId(), granted.producerEpoch(), 0)
+                .transactional();
+        ask(new Produce(
+                later,
+                Optional.empty(),
+                0,
+                Acks.ALL,
+                batch(builder, records),
+                TIMEOUT,
+                Optional.of(new TransactionRef(id, true))));
+        return commits -> ask(new EndTransaction(
+                id, new ProducerIdentity(granted.producerId(), granted.producerEpoch()), commits, true));
+    }
 
-ListSchedules.Result list() { return ask(new ListSchedules(later, 0, 100)); }
+    private static RecordBatch batch(RecordBatchBuilder builder, Record... records) {
+        Stream.of(records)
+                .forEach(record ->
+                        builder.append(System.currentTimeMillis(), record.key(), record.value(), record.headers()));
+        return builder.build();
+    }
 
-List<String> waitingKeys() { return list().schedules().stream().map(each -> new String(each.key(), StandardCharsets.UTF_8)).toList(); }
+    ListSchedules.Result list() {
+        return ask(new ListSchedules(later, 0, 100));
+    }
 
-static Partition partition(String topic) { return (Partition) kernel.hosted().find(topic, 0).orElseThrow(); }
+    List<String> waitingKeys() {
+        return list().schedules().stream()
+                .map(each -> new String(each.key(), StandardCharsets.UTF_8))
+                .toList();
+    }
 
-/** The target's records, aborted records included. */
-List<Record> appended() {
-List<Record> records = new ArrayList<>();
-PartitionReader reader = partition(target).reader();
-try (StoredBatches stored = reader.find(0, Integer.MAX_VALUE, Isolation.READ_UNCOMMITTED); LoadedBatches loaded = stored.load(MemoryAccount.HEAP.pooled("test", 1 << 20))) {
-loaded.batches().forEach(batch -> records.addAll(batch.isControl() ? List.of() : batch.records()));
-}
-return records;
-}
+    static Partition partition(String topic) {
+        return (Partition) kernel.hosted().find(topic, 0).orElseThrow();
+    }
 
-List<String> values() { return appended().stream().map(record -> String.valueOf(record.valueText())).toList(); }
+    /** The target's records, aborted records included. */
+    List<Record> appended() {
+        List<Record> records = new ArrayList<>();
+        PartitionReader reader = partition(target).reader();
+        try (StoredBatches stored = reader.find(0, Integer.MAX_VALUE, Isolation.READ_UNCOMMITTED);
+                LoadedBatches loaded = stored.load(MemoryAccount.HEAP.pooled("test", 1 << 20))) {
+            loaded.batches().forEach(batch -> records.addAll(batch.isControl() ? List.of() : batch.records()));
+        }
+        return records;
+    }
 
-/** A record that is due now comes after all records of the past. So no further record is on its way. */
-void assertDelivered(String... expected) {
-send(at(Instant.now().toString(), "last", "last"));
-Await.until("the last record", () -> values().contains("last") && !waitingKeys().contains("last"));
-assertEquals(Stream.concat(Stream.of(expected), Stream.of("last")).toList(), values());
-}
+    List<String> values() {
+        return appended().stream()
+                .map(record -> String.valueOf(record.valueText()))
+                .toList();
+    }
 
-static String metrics() {
-URI page = URI.create("http://" + broker.info().endpoint(BrokerInfo.HTTP).orElseThrow() + "/metrics");
-try (InputStream in = page.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) { return new String(in.readAllBytes(), StandardCharsets.UTF_8); } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    /** A record that is due now comes after all records of the past. So no further record is on its way. */
+    void assertDelivered(String... expected) {
+        send(at(Instant.now().toString(), "last", "last"));
+        Await.until(
+                "the last record",
+                () -> values().contains("last") && !waitingKeys().contains("last"));
+        assertEquals(Stream.concat(Stream.of(expected), Stream.of("last")).toList(), values());
+    }
 
-static void assertRefused(ErrorCode code, String cause, Executable request) {
-RequestException refusal = assertThrows(RequestException.class, request);
-assertEquals(code, refusal.code(), refusal::toString);
-assertTrue(refusal.toString().contains(cause), refusal::toString);
-}
+    static String metrics() {
+        URI page =
+                URI.create("http://" + broker.info().endpoint(BrokerInfo.HTTP).orElseThrow() + "/metrics");
+        try (InputStream in = page.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-static <R extends Response> R ask(Request<R> request) { return ask(kernel.router(), request, RequestContext.LOCAL); }
+    static void assertRefused(ErrorCode code, String cause, Executable request) {
+        RequestException refusal = assertThrows(RequestException.class, request);
+        assertEquals(code, refusal.code(), refusal::toString);
+        assertTrue(refusal.toString().contains(cause), refusal::toString);
+    }
 
-static <R extends Response> R askAs(String user, Request<R> request) {
-return ask(kernel.security().guard(kernel.router(), TopicDirectory.EMPTY), request, new RequestContext("test", "127.0.0.1:1").with(() -> user));
-}
+    static <R extends Response> R ask(Request<R> request) {
+        return ask(kernel.router(), request, RequestContext.LOCAL);
+    }
 
-private static <R extends Response> R ask(Requests door, Request<R> request, RequestContext client) {
-try { return ClusterCaller.retry(TIMEOUT, Duration.ofMillis(10), ClusterCaller.NOT_DONE, _ -> kernel.caller().await(door.submit(request, client), TIMEOUT)); }
-catch (InterruptedException e) { throw new AssertionError(e); }
-}
+    static <R extends Response> R askAs(String user, Request<R> request) {
+        return ask(
+                kernel.security().guard(kernel.router(), TopicDirectory.EMPTY),
+                request,
+                new RequestContext("test", "127.0.0.1:1").with(() -> user));
+    }
+
+    private static <R extends Response> R ask(Requests door, Request<R> request, RequestContext client) {
+        try {
+            return ClusterCaller.retry(
+                    TIMEOUT,
+                    Duration.ofMillis(10),
+                    ClusterCaller.NOT_DONE,
+                    _ -> kernel.caller().await(door.submit(request, client), TIMEOUT));
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
 }

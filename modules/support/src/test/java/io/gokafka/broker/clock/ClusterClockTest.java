@@ -59,18 +59,19 @@ class ClusterClockTest {
 
     @Test
     void aClockThatIsSecondsAheadReachesNoTimeEarly() {
-first().ahead = Duration.ofSeconds(3);
-assertEquals(BrokerClock.UNKNOWN, first().clock.strictlyReachedMillis());
-machines.compare();
-assertEquals(machines.now(), first().clock.strictlyReachedMillis());
+        first().ahead = Duration.ofSeconds(3);
+        assertEquals(BrokerClock.UNKNOWN, first().clock.strictlyReachedMillis());
+        machines.compare();
+        assertEquals(machines.now(), first().clock.strictlyReachedMillis());
 
-machines.get(2).stop();
-machines.compare();
-assertEquals(machines.now(), first().clock.strictlyReachedMillis());
-assertEquals(machines.now(), machines.get(1).clock.strictlyReachedMillis());
-}
+        machines.get(2).stop();
+        machines.compare();
+        assertEquals(machines.now(), first().clock.strictlyReachedMillis());
+        assertEquals(machines.now(), machines.get(1).clock.strictlyReachedMillis());
+    }
 
-@Test void aJumpDuringAComparisonHasNoEffect() {
+    @Test
+    void aJumpDuringAComparisonHasNoEffect() {
         first().whileAsking = () -> first().ahead = YEAR;
         machines.compare();
         assertRight(first());

@@ -1,53 +1,71 @@
 package io.gokafka.broker.feature.schedule.index;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.HashMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.Map;
+
 import java.util.Comparator;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
+import java.util.HashMap;
 import java.util.HashSet;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 final class ScheduleIndexTest {
-/** Few different low bits put many keys into one bucket. */
-@ParameterizedTest @ValueSource(ints = {1, 2, 3})
-void agreesWithAPlainMapWhileItGrowsAndShrinks(int seed) {
-Random random = new Random(seed);
-ScheduleIndex index = new ScheduleIndex();
-Map<KeyDigest, Waiting> model = new HashMap<>();
-Set<Waiting> held = new HashSet<>();
-for (int offset = 0; offset < 20_000; offset++) {
-int number = random.nextInt(500);
-KeyDigest key = new KeyDigest(number, number % 100);
-boolean grows = offset / 2500 % 2 == 0;
-if (random.nextInt(10) == 0) {
-assertEquals(model.containsKey(key), index.hold(key));
-index.find(key).ifPresent(held::add);
-} else if (random.nextInt(20) < (grows ? 17 : 1)) {
-Waiting record = new Waiting(key, offset, random.nextInt(100), 1);
-index.schedule(record);
-model.put(key, record);
-} else { index.cancel(key, offset); model.remove(key); }
-if (offset % 50 == 0) {
-List<Waiting> sorted = model.values().stream().sorted(Comparator.comparingLong(Waiting::due).thenComparingLong(Waiting::offset)).toList();
-assertEquals(sorted.size(), index.size());
-assertEquals(sorted.stream().filter(record -> record.due() <= 60 && !held.contains(record)).toList(), index.due(60, new Page(1000)));
-assertEquals(sorted.stream().filter(record -> record.due() >= 30).limit(20).toList(), index.list(30, 0, 20));
-index.releaseHeld();
-held.clear();
-}
-}
-}
+    /** Few different low bits put many keys into one bucket. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void agreesWithAPlainMapWhileItGrowsAndShrinks(int seed) {
+        Random random = new Random(seed);
+        ScheduleIndex index = new ScheduleIndex();
+        Map<KeyDigest, Waiting> model = new HashMap<>();
+        Set<Waiting> held = new HashSet<>();
+        for (int offset = 0; offset < 20_000; offset++) {
+            int number = random.nextInt(500);
+            KeyDigest key = new KeyDigest(number, number % 100);
+            boolean grows = offset / 2500 % 2 == 0;
+            if (random.nextInt(10) == 0) {
+                assertEquals(model.containsKey(key), index.hold(key));
+                index.find(key).ifPresent(held::add);
+            } else if (random.nextInt(20) < (grows ? 17 : 1)) {
+                Waiting record = new Waiting(key, offset, random.nextInt(100), 1);
+                index.schedule(record);
+                model.put(key, record);
+            } else {
+                index.cancel(key, offset);
+                model.remove(key);
+            }
+            if (offset % 50 == 0) {
+                List<Waiting> sorted = model.values().stream()
+                        .sorted(Comparator.comparingLong(Waiting::due).thenComparingLong(Waiting::offset))
+                        .toList();
+                assertEquals(sorted.size(), index.size());
+                assertEquals(
+                        sorted.stream()
+                                .filter(record -> record.due() <= 60 && !held.contains(record))
+                                .toList(),
+                        index.due(60, new Page(1000)));
+                assertEquals(
+                        sorted.stream()
+                                .filter(record -> record.due() >= 30)
+                                .limit(20)
+                                .toList(),
+                        index.list(30, 0, 20));
+                index.releaseHeld();
+                held.clear();
+            }
+        }
+    }
 
-@Test void aPageEndsByBytesButHasAnyFirstRecord() {
-ScheduleIndex index = new ScheduleIndex();
-Waiting large = new Waiting(new KeyDigest(1, 1), 0, 0, 30 << 20);
-index.schedule(large);
-index.schedule(new Waiting(new KeyDigest(2, 2), 1, 0, 1));
+    @Test
+    void aPageEndsByBytesButHasAnyFirstRecord() {
+        ScheduleIndex index = new ScheduleIndex();
+        Waiting large = new Waiting(new KeyDigest(1, 1), 0, 0, 30 << 20);
+        index.schedule(large);
+        index.schedule(new Waiting(new KeyDigest(2, 2), 1, 0, 1));
 
-assertEquals(List.of(large), index.due(0, new Page(10)));
-}
+        assertEquals(List.of(large), index.due(0, new Page(10)));
+    }
 }
