@@ -274,7 +274,7 @@ class ConsoleApiIT {
         String watcher = cluster.user();
         String login = Files.writeString(
                         cluster.folder.resolve(owner + ".properties"),
-                        "security.protocol=SASL_SSL\nssl.truststore.location=ca.pem\nsasl.username=" + owner
+                        "security.protocol=SASL_SSL\nssl.truststore.location=secure/ca.pem\nsasl.username=" + owner
                                 + "\nsasl.password=" + SecureCluster.PASSWORD)
                 .toString();
         String file = Files.writeString(

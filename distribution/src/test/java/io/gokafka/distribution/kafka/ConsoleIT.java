@@ -115,7 +115,12 @@ class ConsoleIT {
             }
         }
 
-        browse("http://" + kafka.cluster().node(0).http(), "schedules", topic, MARKUP);
+        Web web = new Web(kafka.cluster().node(0));
+        try {
+            browse("http://" + web.node().http(), "schedules", topic, MARKUP);
+        } finally {
+            web.json("DELETE", "topics/" + topic, ""); // other tests would see the warning about the target
+        }
     }
 
     @Test
