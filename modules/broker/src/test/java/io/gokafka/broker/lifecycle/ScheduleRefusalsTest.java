@@ -79,6 +79,15 @@ final class ScheduleRefusalsTest extends ScheduleFixture {
         send(tombstone("k1"));
         send(at(future, "new", "v"));
         assertEquals(MAX_WAITING, list().waiting());
+
+        send(tombstone("k2"), at(future, "beside1", "v"), at(future, "beside2", "v"));
+        assertEquals(MAX_WAITING + 1, list().waiting());
+        assertRefused(
+                ErrorCode.STATE_LIMIT_REACHED, "full", () -> send(tombstone("unknown"), at(future, "beside3", "v")));
+        Record[] beyondTheMargin = IntStream.range(0, MAX_WAITING / 4)
+                .mapToObj(i -> i == 0 ? tombstone("k3") : at(future, "n" + i, "v"))
+                .toArray(Record[]::new);
+        assertRefused(ErrorCode.STATE_LIMIT_REACHED, "full", () -> send(beyondTheMargin));
     }
 
     @Test

@@ -101,6 +101,7 @@ public final class ScheduleFeature implements BrokerFeature {
                         context.appendChecks()),
                 new IndexBudget(maxWaiting > 0 ? maxWaiting : heap.partOfHeap(6) / IndexBudget.RECORD_BYTES),
                 heap.pooled("schedule-reads", heap.partOfHeap(32)),
-                heap.pooled("schedule-deliveries", heap.partOfHeap(16)));
+                heap.pooled("schedule-deliveries", heap.partOfHeap(16)),
+                heap.pooled("schedule-read-ahead", heap.partOfHeap(16)));
     }
 }

@@ -34,14 +34,21 @@ final class Delivery {
     private final ScheduleLog log;
     private final WaitingRecords waiting;
     private final DeliveryProducer producer;
+    private final ReadAhead readAhead;
     private final AtomicLong step = new AtomicLong();
     private volatile String refusal = "";
 
-    Delivery(DeliveryServices services, ScheduleLog log, WaitingRecords waiting, DeliveryProducer producer) {
+    Delivery(
+            DeliveryServices services,
+            ScheduleLog log,
+            WaitingRecords waiting,
+            DeliveryProducer producer,
+            ReadAhead readAhead) {
         this.services = services;
         this.log = log;
         this.waiting = waiting;
         this.producer = producer;
+        this.readAhead = readAhead;
     }
 
     /** Why a record was last refused. */
@@ -58,7 +65,7 @@ final class Delivery {
     int deliver(ClusterImage.Topic schedules, Target target, List<Waiting> due) throws InterruptedException {
         step.incrementAndGet();
         try (var _ = services.reserve(due)) {
-            Map<Long, Record> content = log.load(due);
+            Map<Long, Record> content = readAhead.load(due);
             List<Waiting> records = accepted(waiting.unchanged(due), content, target);
             while (!records.isEmpty()) {
                 List<Waiting> unchanged = attempt(schedules, target, records, content);

@@ -10,6 +10,7 @@ import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.thread.WakeUp;
+import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,9 @@ import java.util.function.BooleanSupplier;
  */
 public final class Scheduler {
     private static final System.Logger LOG = System.getLogger(Scheduler.class.getName());
-    private static final int MAX_RECORDS = 10_000;
+
+    /** Of one transaction. */
+    static final int MAX_RECORDS = 10_000;
 
     /** Records that become due within this time share a transaction. */
     private static final Duration LINGER = Duration.ofMillis(20);
@@ -48,6 +51,7 @@ public final class Scheduler {
     private final ScheduleLog log;
     private final WaitingRecords waiting;
     private final DeliveryProducer producer;
+    private final ReadAhead readAhead;
     private final Delivery delivery;
     private final AtomicLong delivered = new AtomicLong();
     private volatile Optional<String> failure = Optional.empty();
@@ -63,7 +67,8 @@ public final class Scheduler {
         this.log = new ScheduleLog(partition, services.reads());
         this.waiting = new WaitingRecords(log, services.budget());
         this.producer = new DeliveryProducer(services.kernel(), partition.replica(), key);
-        this.delivery = new Delivery(services, log, waiting, producer);
+        this.readAhead = new ReadAhead(services, log, waiting);
+        this.delivery = new Delivery(services, log, waiting, producer, readAhead);
     }
 
     /** The partition's log. */
@@ -119,7 +124,10 @@ public final class Scheduler {
         WakeUp change = new WakeUp();
         Runnable onCommit = change::wake;
         log.log().replica().highWatermark().call(onCommit);
-        try (waiting) {
+        try (waiting;
+                readAhead;
+                var _ = Worker.start(
+                        "schedules-read-ahead-" + log.log().name(), ReadAhead.INTERVAL, readAhead::refresh)) {
             awaitHandover(change);
             while (leads()) {
                 change.reset();

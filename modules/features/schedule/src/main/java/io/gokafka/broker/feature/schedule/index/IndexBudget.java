@@ -30,6 +30,14 @@ public final class IndexBudget {
         return inMemory.get() + elsewhere.get() + newKeys <= limit;
     }
 
+    boolean admitsInMargin(long newKeys) {
+        return admits(newKeys - margin());
+    }
+
+    private long margin() {
+        return Math.max(MIN_MARGIN, limit / 8);
+    }
+
     /** Whether half of the memory is free, or room for a number of records. */
     boolean isWorthRefill(long records) {
         return limit - inMemory.get() >= Math.min(records, limit / 2);
@@ -55,7 +63,7 @@ public final class IndexBudget {
 
         /** Whether the partition must drop records, as when the broker has inherited the partitions of another broker. */
         boolean isExceeded() {
-            long most = limit + Math.max(MIN_MARGIN, limit / 8);
+            long most = limit + margin();
             return inMemory.get() > most && ownInMemory > most / partitions.get();
         }
 

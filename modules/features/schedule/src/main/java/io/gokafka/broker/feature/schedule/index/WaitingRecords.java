@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.schedule.index;
 
+import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ErrorCode;
@@ -9,13 +10,14 @@ import io.gokafka.broker.partition.Decompression;
 import io.gokafka.broker.partition.PartitionReader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.stream.StreamSupport;
 
 /**
  * The records that wait in one partition. Each question first reads the log up to the high watermark.
@@ -108,21 +110,36 @@ public final class WaitingRecords implements AutoCloseable {
         });
     }
 
-    /** Whether the broker has room for the new keys of a batch with a number of schedules. Blocks only near the limit. */
+    /**
+     * Whether the broker has room for a batch with a number of schedules. Blocks only near the limit. A batch is refused as a whole, so new keys beside a
+     * cancellation may use the budget's margin.
+     */
     public boolean admits(RecordBatch batch, int schedules) throws InterruptedException {
         long unread = Math.max(0, reader.highWatermark() - summary.readTo());
         if (budget.admits(unread + schedules)) {
             return true;
         }
-        long newKeys = current(_ -> Decompression.withRecords(batch, this::countNewKeys));
-        return newKeys == 0 || budget.admits(newKeys);
+        Growth growth = current(_ -> Decompression.withRecords(batch, this::growthBy));
+        long added = growth.newKeys() - growth.cancelledKeys();
+        return added <= 0 || budget.admits(added) || (growth.cancelledKeys() > 0 && budget.admitsInMargin(added));
     }
 
-    private long countNewKeys(RawRecords records) {
-        return StreamSupport.stream(records.spliterator(), false)
-                .filter(record -> !record.isTombstone()
-                        && updater.find(Objects.requireNonNull(record.key())).isEmpty())
-                .count();
+    private record Growth(long newKeys, long cancelledKeys) {}
+
+    private Growth growthBy(RawRecords records) {
+        long newKeys = 0;
+        Set<Waiting> cancelled = new HashSet<>();
+        for (RawRecord record : records) {
+            Optional<Waiting> known = updater.find(Objects.requireNonNull(record.key()));
+            if (record.isTombstone()) {
+                known.ifPresent(cancelled::add);
+            } else if (known.isPresent()) {
+                cancelled.remove(known.get());
+            } else {
+                newKeys++;
+            }
+        }
+        return new Growth(newKeys, cancelled.size());
     }
 
     /** Leaves a record out of {@link #due} until {@link #retryRefused}. */

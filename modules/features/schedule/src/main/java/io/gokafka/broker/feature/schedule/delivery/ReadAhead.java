@@ -1,0 +1,88 @@
+package io.gokafka.broker.feature.schedule.delivery;
+
+import io.gokafka.api.memory.Reservation;
+import io.gokafka.api.record.Record;
+import io.gokafka.broker.feature.schedule.index.ScheduleLog;
+import io.gokafka.broker.feature.schedule.index.Waiting;
+import io.gokafka.broker.feature.schedule.index.WaitingRecords;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps the content of the records that are due soon. The due times of a large batch may lie far apart, and each delivery would read such a batch again.
+ * The content at an offset never changes, so nothing here can be out of date.
+ *
+ * <p>Threading: one thread calls {@link #refresh}; any thread calls the other methods.
+ */
+final class ReadAhead implements AutoCloseable {
+    /** The pause between two calls of {@link #refresh}. */
+    static final Duration INTERVAL = Duration.ofSeconds(4);
+
+    private static final System.Logger LOG = System.getLogger(ReadAhead.class.getName());
+    private static final long AHEAD_MILLIS = 2 * INTERVAL.toMillis();
+
+    /** A record that has been due for longer waits for something else than a read. */
+    private static final long BEHIND_MILLIS = 1000;
+
+    private final DeliveryServices services;
+    private final ScheduleLog log;
+    private final WaitingRecords waiting;
+    private volatile Map<Long, Record> kept = Map.of();
+    private Optional<Reservation> memory = Optional.empty();
+    private boolean isClosed;
+
+    ReadAhead(DeliveryServices services, ScheduleLog log, WaitingRecords waiting) {
+        this.services = services;
+        this.log = log;
+        this.waiting = waiting;
+    }
+
+    /** As {@link ScheduleLog#load}. */
+    Map<Long, Record> load(List<Waiting> wanted) {
+        Map<Long, Record> known = kept;
+        Map<Long, Record> found = new HashMap<>(log.load(wanted.stream()
+                .filter(record -> !known.containsKey(record.offset()))
+                .toList()));
+        wanted.forEach(record -> found.computeIfAbsent(record.offset(), known::get));
+        return found;
+    }
+
+    /** Keeps nothing while memory is short. */
+    void refresh() throws InterruptedException {
+        Optional<Reservation> spare = Optional.empty();
+        Map<Long, Record> content = Map.of();
+        try {
+            long now = services.kernel().clock().millis();
+            List<Waiting> soon = waiting.due(now + AHEAD_MILLIS, Scheduler.MAX_RECORDS).stream()
+                    .filter(record -> record.due() > now - BEHIND_MILLIS)
+                    .toList();
+            spare = services.reserveSpare(soon);
+            content = spare.isPresent() ? load(soon) : content;
+        } catch (RuntimeException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "the delivery reads the records itself, and reports a lasting failure: {0}",
+                    e.toString());
+        } finally {
+            replace(content, spare);
+        }
+    }
+
+    private synchronized void replace(Map<Long, Record> content, Optional<Reservation> reserved) {
+        memory.ifPresent(Reservation::close);
+        memory = reserved;
+        kept = content;
+        if (isClosed && reserved.isPresent()) {
+            close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        replace(Map.of(), Optional.empty());
+    }
+}
