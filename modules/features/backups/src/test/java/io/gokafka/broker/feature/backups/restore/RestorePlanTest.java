@@ -10,6 +10,7 @@ import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.api.request.TieredObject;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,29 @@ final class RestorePlanTest {
         assertEquals(
                 2L * OBJECT_BYTES + SEGMENT_BYTES,
                 diskBytes(Map.of("remote.storage.enable", "true", "local.retention.ms", "2500")));
+    }
+
+    @Test
+    void aScheduleTopicUnderANewNameIsPaused() {
+        Point.Topic topic = new Point.Topic("later", new UUID(1, 2), 1, Map.of("schedule.target", "mails"), List.of());
+        Point point = new Point(
+                new Backup("8", 0, 1, 0, 0, 0),
+                "cluster",
+                17,
+                List.of(topic),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                List.of());
+        for (String newName : List.of("", "before")) {
+            RestoreBackup request = new RestoreBackup(
+                    new UUID(3, 4), "8", "", List.of("later"), newName, 0, false, false, List.of(), false, false);
+            Map<String, String> configs = RestorePlan.of(request, point)
+                    .creation(topic, ClusterImage.EMPTY, false)
+                    .configs();
+            assertEquals(newName.isEmpty() ? null : "true", configs.get("schedule.paused"));
+        }
     }
 
     private static RestorePlan ofPartial(List<String> topics, List<String> excluded, boolean skipsMissing) {
