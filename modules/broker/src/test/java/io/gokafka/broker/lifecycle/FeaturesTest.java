@@ -39,7 +39,6 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.ConfigLoader;
@@ -216,9 +215,10 @@ final class FeaturesTest {
                 Acks.ALL,
                 RecordBatchBuilder.single(0, new byte[1], null, List.of()),
                 Duration.ofSeconds(20));
-        assertEquals(
-                ErrorCode.UNSUPPORTED,
-                assertThrows(RequestException.class, () -> ask(cancellation)).code());
+        assertTrue(CoordinatorErrors.hasCode(Await.failure(submit(cancellation)), ErrorCode.UNSUPPORTED));
+
+        start(BuiltInFeatures.all(), Map.of("schedule-delivery", "false"));
+        assertTrue(retry(new ListSchedules("later", 0, 1)).problem().contains("schedule-delivery=false"));
     }
 
     @Test

@@ -35,12 +35,16 @@ public final class ScheduleFeature implements BrokerFeature {
             0,
             500_000_000,
             "The most scheduled records that wait in the partitions that this broker leads. Each record takes 64 bytes of heap. 0 allows a sixth of the heap.");
+    private static final ConfigKey<Boolean> DELIVERY = ConfigKey.flag(
+            "schedule-delivery",
+            true,
+            "Whether this broker delivers due records. Set false on all brokers before you start a cluster whose standby has taken over.");
     private static final StateLimit.Kind LIMIT = new StateLimit.Kind(
             "schedules", "scheduled records", "Cancel records, or raise schedule-max-waiting if that setting is set.");
 
     @Override
     public List<ConfigKey<?>> settings() {
-        return List.of(MAX_WAITING);
+        return List.of(MAX_WAITING, DELIVERY);
     }
 
     @Override
@@ -98,7 +102,8 @@ public final class ScheduleFeature implements BrokerFeature {
                 new Targets(
                         context.kernel(),
                         DynamicSettings.topicDefaults(BrokerConfig.from(settings)),
-                        context.appendChecks()),
+                        context.appendChecks(),
+                        settings.get(DELIVERY)),
                 new IndexBudget(maxWaiting > 0 ? maxWaiting : heap.partOfHeap(6) / IndexBudget.RECORD_BYTES),
                 heap.pooled("schedule-reads", heap.partOfHeap(32)),
                 heap.pooled("schedule-deliveries", heap.partOfHeap(16)),

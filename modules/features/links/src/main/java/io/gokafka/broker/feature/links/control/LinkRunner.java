@@ -228,7 +228,7 @@ final class LinkRunner implements AutoCloseable {
         ClusterImage image = cluster.image();
         Map<ClusterImage.PartitionKey, CopyStatus> reports = parts.survey().ask();
         List<Copy> promoted = Copy.promotedOf(image, id, reports);
-        lacks = PromotionRules.lacks(promoted, Copy.presentBounds(open, promoted));
+        lacks = PromotionRules.lacks(image, promoted, Copy.presentBounds(open, promoted));
         List<CopySet> all = image.copies().ownedBy(id);
         if (!all.isEmpty() && all.stream().noneMatch(copy -> copy.state().isCopying())) {
             offsetsCopiedAt = OptionalLong.empty();

@@ -114,7 +114,8 @@ final class LinkVerifier {
 
     private void comparePromoted(List<Copy> promoted) {
         Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.presentBounds(source, promoted);
-        Map<UUID, PromotionRules.Lack> lacks = PromotionRules.lacks(promoted, bounds);
+        Map<UUID, PromotionRules.Lack> lacks =
+                PromotionRules.lacks(parts.cluster().image(), promoted, bounds);
         for (Copy copy : promoted) {
             PromotionRules.Lack lack = lacks.get(copy.id());
             if (lack != null) {

@@ -5,6 +5,7 @@ import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceLogs;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.transfer.Finding;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -174,7 +175,8 @@ final class PromotionRules {
     }
 
     /** By the topic's id, what promoted topics lack of what the source has now. A partition without an answer counts as whole. */
-    static Map<UUID, Lack> lacks(List<Copy> promoted, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
+    static Map<UUID, Lack> lacks(
+            ClusterImage image, List<Copy> promoted, Map<TopicPartition, Outcome<SourceLogs.Bounds>> source) {
         Map<UUID, Lack> lacks = new HashMap<>();
         Map<String, List<TopicPartition>> byTopic =
                 source.keySet().stream().sorted().collect(Collectors.groupingBy(TopicPartition::topic));
@@ -199,7 +201,9 @@ final class PromotionRules {
                                 "The source now has " + LinkErrors.plural(offsets, "offset")
                                         + " that this topic lacks ("
                                         + LinkErrors.some(ranges)
-                                        + "). Stop the producers there, and send those records here."));
+                                        + "). "
+                                        + ScheduleCopies.adviceOnLack(image, copy.name())
+                                                .orElse("Stop the producers there, and send those records here.")));
             }
         }
         return lacks;

@@ -7,6 +7,7 @@ import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -48,5 +49,21 @@ final class ScheduleCopies {
                                 + "': promote both topics in one command, so that no record is lost or repeated");
                     });
         }
+    }
+
+    /** What to do about records that only the source has of a promoted topic; empty for a topic that has nothing to do with schedules. */
+    static Optional<String> adviceOnLack(ClusterImage image, String topic) {
+        if (image.topic(topic)
+                .flatMap(found -> ScheduledRecords.targetOf(found.configs()))
+                .isPresent()) {
+            return Optional.of(
+                    "Do not copy those records as a whole, because they would erase newer schedules here. Pause the topic there, and repeat only the applications' schedules and cancellations that still hold.");
+        }
+        boolean isTarget = image.topics().values().stream()
+                .anyMatch(other -> ScheduledRecords.targetOf(other.configs()).equals(Optional.of(topic)));
+        return isTarget
+                ? Optional.of(
+                        "Do not copy those records as a whole, because this cluster delivers the same scheduled records. Send only the records that producers have written to this topic directly.")
+                : Optional.empty();
     }
 }

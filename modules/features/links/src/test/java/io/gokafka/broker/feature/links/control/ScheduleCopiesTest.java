@@ -1,6 +1,8 @@
 package io.gokafka.broker.feature.links.control;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.LinkScope;
@@ -11,6 +13,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -37,5 +40,16 @@ final class ScheduleCopiesTest {
                     RequestException.class,
                     () -> ScheduleCopies.checkTarget(image, LINK, Map.of("schedule.target", foreign)));
         }
+    }
+
+    @Test
+    void nobodyIsAdvisedToCopyTheDeliveriesOfAnOldPrimary() {
+        ClusterImage.Topic later = new ClusterImage.Topic(new ClusterRecord.TopicCreated(
+                "later", new UUID(2, 2), 1, Map.of("schedule.target", "mails"), List.of()));
+        ClusterImage image = new ClusterImage(List.of(), Map.of("later", later), Map.of(), Map.of(), 0);
+
+        assertTrue(ScheduleCopies.adviceOnLack(image, "later").orElseThrow().contains("erase newer schedules"));
+        assertTrue(ScheduleCopies.adviceOnLack(image, "mails").orElseThrow().contains("the same scheduled records"));
+        assertEquals(Optional.empty(), ScheduleCopies.adviceOnLack(image, "orders"));
     }
 }

@@ -15,8 +15,9 @@ import java.util.Optional;
  * Finds the targets of schedule topics, and says why a topic must not deliver. Safe for use by several threads; nothing waits.
  *
  * @param defaults the topic settings of this broker's configuration file
+ * @param delivers the broker's setting {@code schedule-delivery}
  */
-public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks) {
+public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks, boolean delivers) {
     /** The target in a schedule topic's settings; empty while no ordinary topic has that name. */
     public Optional<Target> find(ClusterImage image, Map<String, String> configs) {
         return ordinaryTarget(image, configs)
@@ -34,6 +35,10 @@ public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks) {
         if (image.pausedRetention().contains(schedules.id())) {
             return Optional.of(
                     "the topic was restored: cancel the records that are outdated, and run 'gokafka backups resume-retention'");
+        }
+        if (!delivers) {
+            return Optional.of("broker " + kernel.self()
+                    + " has schedule-delivery=false: restart the brokers without that setting");
         }
         String name = ScheduledRecords.targetOf(schedules.configs()).orElseThrow();
         Optional<ClusterImage.Topic> target = ordinaryTarget(image, schedules.configs());
