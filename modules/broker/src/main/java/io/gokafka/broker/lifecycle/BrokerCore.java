@@ -117,6 +117,7 @@ final class BrokerCore implements AutoCloseable {
     private final List<Transport> transports;
     private final SlowWrites writes = new SlowWrites();
     private final SetAsideFolder setAside;
+    private volatile List<Runnable> stopSteps = List.of();
 
     BrokerCore(
             BrokerConfig config,
@@ -240,6 +241,7 @@ final class BrokerCore implements AutoCloseable {
             job.begin();
             parts.add(job.name(), job);
         }
+        stopSteps = installed.stopSteps();
         status.serve(installed.routes());
         register(directory, endpoints, kernel, status, running, lost, clocks);
     }
@@ -450,6 +452,7 @@ final class BrokerCore implements AutoCloseable {
     @Override
     public void close() {
         LeadershipHandover.handOver(replicas(), config.id(), consensus::reachable, config.shutdownTimeout());
+        stopSteps.forEach(Runnable::run);
         router.close();
         parts.close();
     }

@@ -142,6 +142,9 @@ abstract class ScheduleFixture {
     @AfterEach
     void freeTheIndex() {
         interceptor = _ -> {};
+        if (!kernel.router().isOpen()) {
+            return;
+        }
         kernel.metadata().image().topic(later).ifPresent(_ -> ask(new DeleteTopic(later)));
         Await.until("the scheduler has ended", () -> !metrics().contains("gokafka_schedules_waiting{"));
     }

@@ -30,6 +30,7 @@ public final class FeatureContext {
     private final KernelServices kernel;
     private final List<String> leftBehind = new ArrayList<>();
     private final List<Worker> jobs = new ArrayList<>();
+    private final List<Runnable> stopSteps = new ArrayList<>();
     private final List<HttpRoutes> routes = new ArrayList<>();
     private final List<FeatureMetrics> metrics = new CopyOnWriteArrayList<>();
     private final List<Supplier<List<String>>> warnings = new CopyOnWriteArrayList<>();
@@ -77,6 +78,11 @@ public final class FeatureContext {
      */
     public void addJob(Worker job) {
         jobs.add(job);
+    }
+
+    /** Adds a step to a clean stop, after the handover of leaderships and while requests are still served. The step takes seconds at most, and throws nothing. */
+    public void addStopStep(Runnable step) {
+        stopSteps.add(step);
     }
 
     /** Checks the batches of each topic that has one of these names in {@link io.gokafka.broker.topic.TopicConfig#checked}. */
@@ -156,6 +162,11 @@ public final class FeatureContext {
     /** The jobs of all features, for the kernel. */
     public List<Worker> jobs() {
         return List.copyOf(jobs);
+    }
+
+    /** The stop steps of all features, for the kernel. */
+    public List<Runnable> stopSteps() {
+        return List.copyOf(stopSteps);
     }
 
     /** The routes of all features, for the kernel. */

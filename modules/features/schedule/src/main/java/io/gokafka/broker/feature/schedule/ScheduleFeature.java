@@ -76,6 +76,7 @@ public final class ScheduleFeature implements BrokerFeature {
         DeliveryServices services = services(context, settings);
         Schedulers schedulers = new Schedulers(services);
         context.addJob(Worker.of("schedules", Duration.ofSeconds(1), schedulers::supervise));
+        context.addStopStep(schedulers::finish);
 
         StateLimit limit = new StateLimit(LIMIT, services.budget()::usedRatio);
         RecentRefusals refusals = new RecentRefusals();

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.backups.restore;
 
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.backups.store.Uploaded;
@@ -67,8 +68,15 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
                 notes.add("Topics without " + key + "=" + value + ", which does not fit their retention", name);
             }
         });
+        if (ScheduledRecords.targetOf(configs).isPresent()) {
+            notes.add(
+                    name.equals(topic.name())
+                            ? "Schedule topics that deliver their due records after 'gokafka backups resume-retention'"
+                            : "Schedule topics with schedule.paused=true, because the original delivers the same records",
+                    name);
+        }
         new TreeMap<>(configs).forEach((key, value) -> {
-            if (!topic.configs().containsKey(key)) {
+            if (!topic.configs().containsKey(key) && !key.equals(ScheduledRecords.PAUSED)) {
                 notes.add(
                         "Topics with the added setting " + key + "=" + value
                                 + ", because this cluster has another default",

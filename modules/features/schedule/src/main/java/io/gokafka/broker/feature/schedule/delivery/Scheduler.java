@@ -55,6 +55,7 @@ public final class Scheduler {
     private final Delivery delivery;
     private final AtomicLong delivered = new AtomicLong();
     private volatile Optional<String> failure = Optional.empty();
+    private volatile boolean isStopped;
     private long backoffMillis;
     private int maxRecords = MAX_RECORDS;
     private Optional<Target> lastTarget = Optional.empty();
@@ -129,7 +130,7 @@ public final class Scheduler {
                 var _ = Worker.start(
                         "schedules-read-ahead-" + log.log().name(), ReadAhead.INTERVAL, readAhead::refresh)) {
             awaitHandover(change);
-            while (leads()) {
+            while (!isStopped && leads()) {
                 change.reset();
                 long sleepMillis = roundOrBackOff();
                 long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sleepMillis);
@@ -141,6 +142,11 @@ public final class Scheduler {
         } finally {
             log.log().replica().highWatermark().forget(onCommit);
         }
+    }
+
+    /** Lets {@link #run} return after the present round. For any thread. */
+    void stop() {
+        isStopped = true;
     }
 
     private boolean leads() {

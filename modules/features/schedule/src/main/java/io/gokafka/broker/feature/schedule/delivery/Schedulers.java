@@ -103,11 +103,27 @@ public final class Schedulers {
         return List.copyOf(running.values());
     }
 
-    private void stop() throws InterruptedException {
-        synchronized (this) {
-            isStopped = true;
+    /** Lets the running deliveries commit, so that a restart shows no repeated record to readers of uncommitted records. */
+    public void finish() {
+        List<Running> last = startNoMore();
+        last.forEach(each -> each.scheduler().stop());
+        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        try {
+            for (Running each : last) {
+                var _ = each.thread().join(Duration.ofNanos(deadline - System.nanoTime()));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
-        List<Running> last = all();
+    }
+
+    private synchronized List<Running> startNoMore() {
+        isStopped = true;
+        return all();
+    }
+
+    private void stop() throws InterruptedException {
+        List<Running> last = startNoMore();
         last.forEach(each -> each.thread().interrupt());
         for (Running each : last) {
             var _ = each.thread().join(STOP_TIMEOUT);
