@@ -18,6 +18,7 @@ public final class Main {
               --first-starts   simulates first starts and lost disks, without an operator's command
               --mistakes       simulates cloned, old, unmounted, swapped and stalled disks
               --queues         simulates whole brokers with the workers of a share group
+              --schedules      simulates whole brokers with records that are scheduled, moved and cancelled
               --backups        simulates whole brokers that make backups, and restore them
               --tiering        simulates whole brokers with tiered topics and a faulty object store
               --keep-going     prints one line for each violation, and goes on
@@ -31,6 +32,7 @@ public final class Main {
             "first-starts",
             "mistakes",
             "queues",
+            "schedules",
             "backups",
             "tiering",
             "keep-going",
@@ -41,6 +43,7 @@ public final class Main {
     enum Kind implements Supplier<Runs> {
         WHOLE_BROKERS,
         QUEUES,
+        SCHEDULES,
         BACKUPS,
         TIERING,
         FIRST_STARTS,
@@ -52,6 +55,7 @@ public final class Main {
             return switch (this) {
                 case WHOLE_BROKERS -> Runs.ofWholeBrokers();
                 case QUEUES -> Runs.ofQueues();
+                case SCHEDULES -> Runs.ofSchedules();
                 case BACKUPS -> Runs.ofBackups();
                 case TIERING -> Runs.ofTiering();
                 case FIRST_STARTS -> Runs.ofFirstStarts();
@@ -120,6 +124,9 @@ public final class Main {
     private Kind kind() {
         if (options.containsKey("queues")) {
             return Kind.QUEUES;
+        }
+        if (options.containsKey("schedules")) {
+            return Kind.SCHEDULES;
         }
         if (options.containsKey("backups")) {
             return Kind.BACKUPS;

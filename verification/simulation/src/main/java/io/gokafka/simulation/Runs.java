@@ -79,6 +79,11 @@ public interface Runs {
         return loaded("QueueRun");
     }
 
+    /** Whole brokers with records that are scheduled, moved and cancelled. */
+    static Runs ofSchedules() {
+        return loaded("ScheduleRun");
+    }
+
     private static Runs loaded(String simpleName) {
         ClassLoader loader = new SimulationLoader(
                 Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));

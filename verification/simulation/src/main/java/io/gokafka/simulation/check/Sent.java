@@ -1,6 +1,9 @@
 package io.gokafka.simulation.check;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Record;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** A record that a producer has handed to its client library. */
@@ -10,9 +13,25 @@ public final class Sent {
     private final String producer;
     private final TopicPartition partition;
     private final String value;
+    private final Record content;
     private long offset = NOT_ACKNOWLEDGED;
 
     Sent(String producer, TopicPartition partition, String value) {
+        this(
+                producer,
+                partition,
+                value,
+                new Record(
+                        0,
+                        0,
+                        value.getBytes(StandardCharsets.UTF_8),
+                        value.getBytes(StandardCharsets.UTF_8),
+                        List.of()));
+    }
+
+    /** A record with any content. {@code value} names the record in messages. */
+    public Sent(String producer, TopicPartition partition, String value, Record content) {
+        this.content = content;
         this.producer = producer;
         this.partition = partition;
         this.value = value;
@@ -23,7 +42,12 @@ public final class Sent {
         offset = at;
     }
 
-    /** The value, which is the key as well. */
+    /** The key, the value and the headers. */
+    public Record content() {
+        return content;
+    }
+
+    /** The value, which no other record has. */
     public String value() {
         return value;
     }

@@ -68,7 +68,8 @@ public final class Transaction {
         outcome = now;
     }
 
-    Outcome outcome() {
+    /** What the producer knows by now. */
+    public Outcome outcome() {
         return outcome;
     }
 

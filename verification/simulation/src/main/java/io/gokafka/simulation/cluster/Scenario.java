@@ -48,6 +48,22 @@ record Scenario(
                 count, internalReplicas, faults, contention, isClassicGroup, isCompacted, transactionTimeout, changed);
     }
 
+    /** The same with another kind of fault in the place of one kind. */
+    Scenario replacing(Fault unwanted, Fault instead) {
+        List<Fault> changed = faults.stream()
+                .map(fault -> fault == unwanted ? instead : fault)
+                .toList();
+        return new Scenario(
+                brokers,
+                internalReplicas,
+                changed,
+                contention,
+                isClassicGroup,
+                isCompacted,
+                transactionTimeout,
+                settings);
+    }
+
     /** So short that many faults begin a repair. */
     static final Duration REPAIR_AFTER = Duration.ofSeconds(3);
 

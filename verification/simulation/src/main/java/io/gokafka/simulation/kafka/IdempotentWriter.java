@@ -53,12 +53,14 @@ public final class IdempotentWriter extends Application {
 
     /** Both libraries raise the epoch of an idempotent producer without asking a broker. */
     private Pipeline withNextEpoch() throws InterruptedException {
-        producer = producer == null ? askForId() : new ProducerIdentity(producer.id(), (short) (producer.epoch() + 1));
+        producer = producer == null
+                ? askForId(session, partition)
+                : new ProducerIdentity(producer.id(), (short) (producer.epoch() + 1));
         pipeline = new Pipeline(session, partition, producer, Optional.empty());
         return pipeline;
     }
 
-    private ProducerIdentity askForId() throws InterruptedException {
+    static ProducerIdentity askForId(Session session, TopicPartition partition) throws InterruptedException {
         InitProducerIdResponseData answer = session.insist(
                         new Destination.Leader(partition),
                         new InitProducerIdRequestData().setTransactionalId(null),

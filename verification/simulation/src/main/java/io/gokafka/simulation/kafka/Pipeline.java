@@ -1,6 +1,7 @@
 package io.gokafka.simulation.kafka;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.simulation.check.Sent;
@@ -8,7 +9,6 @@ import io.gokafka.simulation.runtime.EventLoop;
 import io.gokafka.simulation.runtime.Story;
 import io.gokafka.simulation.runtime.Waits;
 import io.gokafka.simulation.world.Scheduler;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -138,8 +138,8 @@ final class Pipeline {
                 new RecordBatchBuilder(256).producer(producer.id(), producer.epoch(), batch.sequence);
         transactionalId.ifPresent(_ -> builder.transactional());
         for (Sent record : batch.records) {
-            byte[] bytes = record.value().getBytes(StandardCharsets.UTF_8);
-            builder.append(batch.timestamp, bytes, bytes, List.of());
+            Record content = record.content();
+            builder.append(batch.timestamp, content.key(), content.value(), content.headers());
         }
         ProduceRequestData request = new ProduceRequestData()
                 .setTransactionalId(transactionalId.orElse(null))

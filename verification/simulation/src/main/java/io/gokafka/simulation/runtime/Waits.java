@@ -84,6 +84,11 @@ public final class Waits {
         over.await();
     }
 
+    @Replaces(THREAD)
+    public static void sleep(long millis) throws InterruptedException {
+        sleep(Duration.ofMillis(millis));
+    }
+
     @Replaces(CONCURRENT + "TimeUnit")
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
         sleep(Duration.ofNanos(unit.toNanos(time)));
