@@ -1,5 +1,6 @@
 package io.gokafka.harness;
 
+import io.gokafka.harness.workload.Reminders;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
@@ -147,7 +148,9 @@ final class Aftermath {
         driver.revive(); // and notes who has ended meanwhile
         world.cluster().nodes().parallelStream().forEach(Node::kill);
         wrong.addAll(compacted.wrongOnDisks(world.cluster().nodes(), disks));
-        Map<String, List<ReplicaLog>> replicas = disks.read(world.cluster().nodes(), partitions, logs, wrong);
+        // Each replica compacts by itself, so the bytes may differ.
+disks.names().values().removeIf(partition -> partition.topic().equals(Reminders.TOPIC));
+Map<String, List<ReplicaLog>> replicas = disks.read(world.cluster().nodes(), partitions, logs, wrong);
         for (Map.Entry<LogId, TopicPartition> log : tiered(disks).entrySet()) {
             store.orElseThrow().complete(log.getKey(), log.getValue(), replicas);
         }

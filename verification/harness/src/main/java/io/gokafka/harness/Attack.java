@@ -24,6 +24,8 @@ import io.gokafka.harness.workload.ChangelogWorkload;
 import io.gokafka.harness.workload.Ledger;
 import io.gokafka.harness.workload.Librdkafka;
 import io.gokafka.harness.workload.Queues;
+import io.gokafka.harness.workload.ReminderWorkload;
+import io.gokafka.harness.workload.Reminders;
 import io.gokafka.harness.workload.Run;
 import io.gokafka.harness.workload.WorkloadPlan;
 import io.gokafka.harness.workload.WorkloadSettings;
@@ -32,6 +34,7 @@ import io.gokafka.harness.year.Gauges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -199,13 +202,16 @@ final class Attack {
                 .withRecordsPerSecond(options.rate)
                 .withProbes(PROBE_INTERVAL, true);
         WorkloadPlan plan = WorkloadPlan.draw(seed, settings);
+        Reminders reminders = new Reminders(run.addresses(), InstantSource.system(), seed);
         try (Workloads workloads = Workloads.of(run, plan, settings);
                 ChangelogWorkload changes = new ChangelogWorkload(run, changelog, seed);
+                ReminderWorkload scheduling = new ReminderWorkload(run, reminders, seed);
                 Ledger ledger = new Ledger(run, seed);
                 Librdkafka librdkafka =
                         new Librdkafka(program, run, settings.partitions(), (options.rate + 1) / 2, seed)) {
             workloads.start();
             changes.start();
+            scheduling.start();
             ledger.start();
             librdkafka.start();
             aftermath.awaitBeginning(plan);
@@ -221,10 +227,17 @@ final class Attack {
             } finally {
                 storeFaults.ifPresent(StoreFaults::close);
             }
+            scheduling.stop(); // the last reminders become due during the next waits
             aftermath.awaitWritable(options.writableWithin);
             aftermath.awaitTopics();
             aftermath.awaitGroups(plan);
         }
+        boolean clocksAgree = evidence.schedule().items().stream()
+                .noneMatch(item -> item.fault().name().equals("clock-jump"));
+        reminders
+                .audit(Long.MAX_VALUE, clocksAgree)
+                .forEach(wrong -> run.problems().wrong("reminders", wrong));
+        progress.accept("attack: " + reminders);
     }
 
     private List<TopicPartition> createTopics(Cluster cluster) {
@@ -243,6 +256,7 @@ final class Attack {
             Map<String, String> config = new HashMap<>(WorkloadSettings.TOPIC_CONFIG);
             config.putAll(Changelog.CONFIG);
             client.topics().create(Changelog.PARTITION.topic(), 1, Math.min(3, setup.brokers()), config);
+            Reminders.createTopics(client, 2, Math.min(3, setup.brokers()), Changelog.CONFIG);
         }
         return partitions;
     }

@@ -9,6 +9,7 @@ import io.gokafka.harness.workload.Addresses;
 import io.gokafka.harness.workload.ClientLogs;
 import io.gokafka.harness.workload.LastingClients;
 import io.gokafka.harness.workload.PassingClients;
+import io.gokafka.harness.workload.Reminders;
 import io.gokafka.harness.year.Figure;
 import io.gokafka.harness.year.Gauges;
 import io.gokafka.harness.year.MonthlyFigures;
@@ -40,6 +41,7 @@ final class YearRun {
     private final Cluster cluster;
     private final Gauges gauges;
     private final Consumer<String> progress;
+    private final Reminders reminders;
     private final MonthlyFigures figures = new MonthlyFigures();
     private final StringBuilder report = new StringBuilder();
     private volatile int week;
@@ -51,6 +53,7 @@ final class YearRun {
         this.cluster = cluster;
         this.gauges = gauges;
         this.progress = progress;
+        this.reminders = new Reminders(Attack.addresses(cluster), clock, evidence.seed());
     }
 
     Result run() throws IOException {
@@ -58,6 +61,7 @@ final class YearRun {
         List<String> wrong = new ArrayList<>();
         try (GokafkaClient operator = cluster.connectToAll()) {
             age(operator);
+            print(reminders.toString());
         } catch (IOException | RuntimeException e) {
             wrong.add("the run has stopped in week " + week + ": " + e + ", because of " + e.getCause());
         }
@@ -80,6 +84,7 @@ final class YearRun {
         Random random = new Random(evidence.seed());
         operator.topics()
                 .create(LastingClients.TOPIC, 1, Math.min(3, cluster.nodes().size()), Map.of());
+        Reminders.createTopics(operator, 1, Math.min(3, cluster.nodes().size()), Map.of("cleanup.policy", "compact"));
         try (PassingClients passing = new PassingClients(addresses, operator.topics(), clock, random);
                 LastingClients lasting = new LastingClients(addresses, clock, random)) {
             print(MonthlyFigures.heading() + "  start ms  month s");
@@ -106,6 +111,7 @@ final class YearRun {
     private void work(PassingClients passing, LastingClients lasting) throws IOException {
         passing.work(week, options.rate);
         lasting.work(week);
+        lasting.remind(reminders, WEEK);
         var _ = scrape();
     }
 
@@ -163,6 +169,7 @@ final class YearRun {
                 "the transactional ids of earlier months expire",
                 TIMEOUT,
                 () -> operator.transactions().list().stream()
+                        .filter(each -> !each.transactionalId().startsWith("gokafka-schedules-"))
                         .allMatch(each -> PassingClients.weekOf(each.transactionalId()) >= week - WEEKS_IN_A_MONTH));
         Await.until("the metrics show the lasting group and no abandoned group", TIMEOUT, () -> {
             String pages = scrape();

@@ -1,11 +1,15 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.harness.Await;
+import io.gokafka.harness.check.ScheduleHistory.Answer;
+import io.gokafka.harness.check.ScheduleHistory.Change;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.Random;
+import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -28,6 +32,7 @@ public final class LastingClients implements AutoCloseable {
     /** The consumer group. */
     public static final String GROUP = "billing";
 
+    private static final int REMINDERS_IN_A_WEEK = 40;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -83,6 +88,34 @@ public final class LastingClients implements AutoCloseable {
         });
         Await.until("the share consumer receives " + order, TIMEOUT, () -> has(worker.poll(POLL), order));
         worker.commitAsync();
+    }
+
+    /**
+     * Schedules, moves and cancels reminders for the next three weeks, and checks the reminders that are due.
+     *
+     * @throws IllegalStateException when a rule of schedules is broken, or the producer is not served in time
+     */
+    public void remind(Reminders reminders, Duration week) {
+        // In the middle of a week, a reminder becomes due by a jump of the clocks. So it is read before retention
+        // deletes it.
+        PrimitiveIterator.OfLong ahead = LongStream.iterate(0, i -> i + 1)
+                .map(i -> i % 4 * week.toMillis() - week.toMillis() / 2)
+                .iterator();
+        Await.until("the producer schedules reminders", TIMEOUT, () -> {
+            List<Change> changes = reminders.draw(REMINDERS_IN_A_WEEK, ahead::nextLong);
+            Answer answer = Answer.UNKNOWN;
+            try {
+                reminders.send(producer, changes);
+                answer = Answer.ACKNOWLEDGED;
+            } finally {
+                reminders.answered(changes, answer);
+            }
+            return true;
+        });
+        List<String> wrong = reminders.audit(clock.millis(), true);
+        if (!wrong.isEmpty()) {
+            throw new IllegalStateException(String.join("; ", wrong));
+        }
     }
 
     private static boolean has(ConsumerRecords<String, String> records, String value) {
