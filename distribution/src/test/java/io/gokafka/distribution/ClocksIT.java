@@ -1,18 +1,14 @@
 package io.gokafka.distribution;
 
+import static io.gokafka.distribution.WallClocks.setAhead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,36 +33,7 @@ class ClocksIT {
     Path directory;
 
     private TestCluster start(int brokers) throws Exception {
-        String library = directory.resolve("clock.so").toString();
-        String source = Image.home()
-                .resolve("../../../verification/harness/src/main/c/clock.c")
-                .toString();
-        assumeTrue(new ProcessBuilder("sh", "-c", "command -v cc").start().waitFor() == 0, "needs a C compiler");
-        assertEquals(
-                0,
-                new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library, source)
-                        .start()
-                        .waitFor());
-        TestCluster cluster = new TestCluster(directory, "retention-check-interval=1s", "offsets-topic-partitions=1");
-        for (int i = 0; i < brokers; i++) {
-            BrokerNode node = cluster.add();
-            node.useEnvironment(Map.of(
-                    "LD_PRELOAD",
-                    library,
-                    "HARNESS_CLOCK",
-                    setAhead(node, Duration.ZERO).toString()));
-        }
-        cluster.startAll();
-        return cluster;
-    }
-
-    /** Writes in place, because the broker has mapped the file. */
-    private Path setAhead(BrokerNode node, Duration ahead) throws IOException {
-        byte[] seconds = ByteBuffer.allocate(Long.BYTES)
-                .order(ByteOrder.nativeOrder())
-                .putLong(ahead.toSeconds())
-                .array();
-        return Files.write(directory.resolve(node.id() + ".clock"), seconds, StandardOpenOption.CREATE);
+        return WallClocks.startCluster(directory, brokers, "retention-check-interval=1s", "offsets-topic-partitions=1");
     }
 
     private static Map<String, Object> settings(TestCluster cluster) {

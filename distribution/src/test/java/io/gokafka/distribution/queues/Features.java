@@ -32,11 +32,14 @@ final class Features {
     private Features() {}
 
     /** @param ofTiering draws tiering, which a compacted topic cannot have */
-    static List<Feature> draw(RandomGenerator random, RandomGenerator ofTiering) {
+    static List<Feature> draw(RandomGenerator random, RandomGenerator ofTiering, RandomGenerator ofScheduling) {
         List<Feature> drawn = new ArrayList<>(DEAD_JOBS.get(random.nextInt(DEAD_JOBS.size())));
         INDEPENDENT.stream().filter(_ -> random.nextBoolean()).forEach(drawn::add);
         if (ofTiering.nextInt(4) > 0 && !drawn.contains(new Compaction())) {
             drawn.addFirst(new Tiering());
+        }
+        if (ofScheduling.nextBoolean()) {
+            drawn.addFirst(new Scheduling());
         }
         return drawn;
     }
@@ -45,7 +48,7 @@ final class Features {
         return Stream.of(
                         INDEPENDENT.stream(),
                         DEAD_JOBS.stream().flatMap(List::stream),
-                        Stream.<Feature>of(new Tiering()))
+                        Stream.<Feature>of(new Tiering(), new Scheduling()))
                 .flatMap(each -> each)
                 .collect(Collectors.toSet());
     }

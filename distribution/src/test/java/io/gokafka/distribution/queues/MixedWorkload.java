@@ -40,8 +40,9 @@ final class MixedWorkload implements AutoCloseable {
     MixedWorkload(Brokers brokers, long seed) {
         RandomGenerator random = new SplittableRandom(seed);
         RandomGenerator ofTiering = new SplittableRandom(~seed);
+        RandomGenerator ofScheduling = new SplittableRandom(seed).split();
         for (int i = 0; i < QUEUES; i++) {
-            List<Feature> features = Features.draw(random, ofTiering);
+            List<Feature> features = Features.draw(random, ofTiering, ofScheduling);
             System.out.println("seed " + seed + ", jobs-" + i + ": " + features);
             queues.add(new Drawn(i, features, new TestQueue(brokers, new Settings("jobs-" + i), random.nextInt())));
         }

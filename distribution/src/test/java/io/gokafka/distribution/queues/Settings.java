@@ -1,7 +1,9 @@
 package io.gokafka.distribution.queues;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** The settings of a queue. Features change them, and the checker reads from them what the queue promises. */
 final class Settings {
@@ -20,6 +22,9 @@ final class Settings {
     /** Two on each of three brokers, so that partitions compete within a share session. */
     int partitions = 6;
 
+    /** The ids of the jobs that came from the schedule topic. */
+    final Set<Integer> scheduledJobs = new HashSet<>();
+
     int schemaId;
     boolean transactional;
 
@@ -33,6 +38,10 @@ final class Settings {
 
     String letterTopicName() {
         return "dlq." + name;
+    }
+
+    String scheduleTopicName() {
+        return name + ".later";
     }
 
     long delayMillis() {

@@ -71,6 +71,15 @@ final class TestQueue implements AutoCloseable {
         awaitLeaders();
     }
 
+    void createScheduleTopic() {
+        var _ = client.topics()
+                .create(
+                        settings.scheduleTopicName(),
+                        1,
+                        brokers.grpc().size(),
+                        Map.of("cleanup.policy", "compact", "schedule.target", name));
+    }
+
     /** Asks each broker, because a broker that is behind takes the name for a deleted topic. */
     void awaitLeaders() {
         for (String address : brokers.grpc()) {
@@ -106,6 +115,10 @@ final class TestQueue implements AutoCloseable {
 
     void write(int rounds, IntSupplier sizes) {
         writer.write(topicId, rounds, sizes);
+    }
+
+    void writeBySchedule() {
+        writer.writeBySchedule(topicId, SMALL_JOB_BYTES);
     }
 
     /** Keeps writing, because only a new batch closes a segment. */
