@@ -1,6 +1,5 @@
 package io.gokafka.harness;
 
-import io.gokafka.harness.workload.Reminders;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
@@ -24,6 +23,7 @@ import io.gokafka.harness.workload.Changelog;
 import io.gokafka.harness.workload.FinalLogs;
 import io.gokafka.harness.workload.LedgerAudit;
 import io.gokafka.harness.workload.Problems;
+import io.gokafka.harness.workload.Reminders;
 import io.gokafka.harness.workload.Run;
 import io.gokafka.harness.workload.TopicProbe;
 import io.gokafka.harness.workload.WorkloadPlan;
@@ -149,8 +149,8 @@ final class Aftermath {
         world.cluster().nodes().parallelStream().forEach(Node::kill);
         wrong.addAll(compacted.wrongOnDisks(world.cluster().nodes(), disks));
         // Each replica compacts by itself, so the bytes may differ.
-disks.names().values().removeIf(partition -> partition.topic().equals(Reminders.TOPIC));
-Map<String, List<ReplicaLog>> replicas = disks.read(world.cluster().nodes(), partitions, logs, wrong);
+        disks.names().values().removeIf(partition -> partition.topic().equals(Reminders.TOPIC));
+        Map<String, List<ReplicaLog>> replicas = disks.read(world.cluster().nodes(), partitions, logs, wrong);
         for (Map.Entry<LogId, TopicPartition> log : tiered(disks).entrySet()) {
             store.orElseThrow().complete(log.getKey(), log.getValue(), replicas);
         }

@@ -28,7 +28,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** A schedule topic and its target: draws changes, and reads and judges what was delivered. For one thread at a time. */
 public final class Reminders {
     /** The schedule topic. */
-public static final String TOPIC = "reminders.later";
+    public static final String TOPIC = "reminders.later";
 
     private static final TopicPartition TARGET = new TopicPartition("reminders", 0);
     private static final int RECENT_KEYS = 40;
