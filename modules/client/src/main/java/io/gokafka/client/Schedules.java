@@ -11,6 +11,12 @@ import java.util.Optional;
 /**
  * The records that wait in schedule topics. A producer schedules a record with the header {@link io.gokafka.api.record.ScheduledRecords#deliverAt}.
  *
+ * {@snippet :
+ * boolean cancelReminder(GokafkaClient client, byte[] order) {
+ *     return client.schedules().cancel("mails.later", order) == CancelSchedule.Outcome.CANCELLED;
+ * }
+ * }
+ *
  * <p><b>Failures.</b> Each method blocks, and fails with {@link io.gokafka.api.request.RequestException} or {@link OperationTimeoutException}. The code
  * {@code INVALID_REQUEST} says that the topic is no schedule topic.
  *
