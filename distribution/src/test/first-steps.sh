@@ -27,7 +27,7 @@ trap '[ -z "$cluster" ] || { kill $cluster; wait $cluster; } || :; rm -rf "$work
 cd "$work"
 ln -s "$root/distribution/target/gokafka/bin/gokafka" gokafka
 
-fail() { echo "first steps: FAILED: $*"; cat out; tail -n 20 cluster.err; exit 1; }
+fail() { echo "first steps: FAILED: $*"; cat out 2>/dev/null || :; tail -n 20 cluster.err; exit 1; }
 
 example() { # NAME COMMAND...
   timeout 120 "${@:2}" >out 2>&1 || fail "the example $1"
