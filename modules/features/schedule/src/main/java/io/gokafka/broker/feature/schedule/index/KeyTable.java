@@ -14,8 +14,7 @@ final class KeyTable {
         return size;
     }
 
-    @Nullable
-    Waiting get(KeyDigest key) {
+    @Nullable Waiting get(KeyDigest key) {
         Waiting found = buckets[bucketOf(key.low())];
         while (found != null && (found.keyHigh != key.high() || found.keyLow != key.low())) {
             found = found.next;

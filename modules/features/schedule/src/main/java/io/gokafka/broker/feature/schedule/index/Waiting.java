@@ -15,8 +15,7 @@ public final class Waiting {
     private final int bytes;
 
     /** The next record in the same bucket of the table. */
-    @Nullable
-    Waiting next;
+    @Nullable Waiting next;
 
     /** The place in the queue that has the record. */
     int position;
