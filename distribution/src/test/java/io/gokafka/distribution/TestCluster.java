@@ -52,13 +52,18 @@ public final class TestCluster implements AutoCloseable {
         for (int i = 0; i < 3; i++) {
             cluster.add();
         }
+        return cluster.startedOrClosed();
+    }
+
+    /** Starts all brokers, for a factory whose caller has no cluster to close after a failure. */
+    TestCluster startedOrClosed() throws IOException {
         try {
-            cluster.startAll();
+            startAll();
         } catch (IOException | RuntimeException | AssertionError e) {
-            cluster.close(); // the caller has no cluster to close
+            close();
             throw e;
         }
-        return cluster;
+        return this;
     }
 
     /** Starts all brokers, up to three: the first founds the cluster, the others join it and become voters on the metadata. */

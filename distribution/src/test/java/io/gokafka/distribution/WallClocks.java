@@ -38,13 +38,7 @@ public final class WallClocks {
             node.useEnvironment(
                     Map.of("LD_PRELOAD", library, "HARNESS_CLOCK", fileOf(node).toString()));
         }
-        try {
-            cluster.startAll();
-        } catch (IOException | RuntimeException | AssertionError e) {
-            cluster.close(); // the caller has no cluster to close
-            throw e;
-        }
-        return cluster;
+        return cluster.startedOrClosed();
     }
 
     /** Takes whole seconds. Writes in place, because the broker has mapped the file. */

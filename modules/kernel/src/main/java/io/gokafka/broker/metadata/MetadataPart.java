@@ -70,13 +70,8 @@ public interface MetadataPart {
     /** Refuses a name for a client's new topic. */
     default void checkCreate(ClusterImage image, String topic) {}
 
-    /** Refuses the settings of a new or a changed topic. Each value is well-formed. */
-    default void checkSettings(ClusterImage image, Map<String, String> configs) {}
-
-    /** The same for rules that need the topic's name, or its settings before the change. The image lacks a new topic. */
-    default void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {
-        checkSettings(image, configs);
-    }
+    /** Refuses the settings of a new or a changed topic. Each value is well-formed. The image has the settings before the change, and lacks a new topic. */
+    default void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {}
 
     /** Refuses the partitions that a client adds to a topic. */
     default void checkAddPartitions(ClusterImage image, ClusterImage.Topic topic) {}

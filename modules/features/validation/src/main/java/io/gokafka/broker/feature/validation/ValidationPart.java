@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Refuses topic settings about schema ids that cannot hold. */
 public final class ValidationPart implements MetadataPart {
     @Override
-    public void checkSettings(ClusterImage image, Map<String, String> configs) {
+    public void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {
         if (configs.keySet().stream().noneMatch(SchemaSettings::contains)) {
             return;
         }

@@ -6,7 +6,6 @@ import io.gokafka.broker.feature.schedule.index.ScheduleLog;
 import io.gokafka.broker.feature.schedule.index.Waiting;
 import io.gokafka.broker.feature.schedule.index.WaitingRecords;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +42,9 @@ final class ReadAhead implements AutoCloseable {
     /** As {@link ScheduleLog#load}. */
     Map<Long, Record> load(List<Waiting> wanted) {
         Map<Long, Record> known = kept;
-        Map<Long, Record> found = new HashMap<>(log.load(wanted.stream()
+        Map<Long, Record> found = log.load(wanted.stream()
                 .filter(record -> !known.containsKey(record.offset()))
-                .toList()));
+                .toList());
         wanted.forEach(record -> found.computeIfAbsent(record.offset(), known::get));
         return found;
     }

@@ -128,7 +128,7 @@ final class ScheduleIndex {
         return page.records();
     }
 
-    /** The first records from a due time and an offset on, also those that may not be delivered now. */
+    /** The first records from a due time and an offset on. Held and refused records are included. */
     List<Waiting> list(long fromTime, long fromOffset, int limit) {
         PriorityQueue<Waiting> first = new PriorityQueue<>(Waiting.ORDER.reversed());
         for (DueQueue queue : List.of(ready, held, refused)) {

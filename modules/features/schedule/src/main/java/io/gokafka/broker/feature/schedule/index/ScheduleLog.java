@@ -5,7 +5,7 @@ import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.request.AbortedTransaction;
+import io.gokafka.api.request.AbortedBatches;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.broker.partition.Decompression;
 import io.gokafka.broker.partition.LoadedBatches;
@@ -15,11 +15,8 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads the records of a schedule topic's partition. Safe for use by several threads; blocks. Fails as {@link PartitionReader} does. */
@@ -36,7 +33,7 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
         return read(from, READ_BYTES, isolation, visitor);
     }
 
-    /** The content of waiting records by their offsets. A record is missing when a newer record has replaced it by compaction. */
+    /** The content of waiting records by their offsets, in a new map. A record is missing when a newer record has replaced it by compaction. */
     public Map<Long, Record> load(List<Waiting> wanted) {
         Deque<Waiting> rest = wanted.stream()
                 .sorted(Comparator.comparingLong(Waiting::offset))
@@ -90,7 +87,7 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
             AbortedBatches aborted = new AbortedBatches(stored.aborted());
             long next = from;
             for (RecordBatch batch : loaded.batches()) {
-                if (!aborted.includes(batch) && !batch.isControl() && batch.recordCount() > 0) {
+                if (!aborted.contains(batch) && !batch.isControl() && batch.recordCount() > 0) {
                     var _ = Decompression.withRecords(batch, records -> {
                         visitor.visit(batch, records);
                         return true;
@@ -99,27 +96,6 @@ public record ScheduleLog(TopicLog log, MemoryBudget memory) {
                 next = Math.max(next, batch.nextOffset());
             }
             return next;
-        }
-    }
-
-    /** Tells the aborted batches of one read. Must see each batch, in the order of the log. */
-    private static final class AbortedBatches {
-        private final PriorityQueue<AbortedTransaction> ahead =
-                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        private final Set<Long> producers = new HashSet<>();
-
-        AbortedBatches(List<AbortedTransaction> aborted) {
-            ahead.addAll(aborted);
-        }
-
-        boolean includes(RecordBatch batch) {
-            while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset()) {
-                producers.add(ahead.remove().producerId());
-            }
-            if (batch.isControl()) {
-                producers.remove(batch.producerId());
-            }
-            return batch.isTransactional() && producers.contains(batch.producerId());
         }
     }
 }
