@@ -10,6 +10,7 @@ import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Produce;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
@@ -137,6 +138,18 @@ final class ScheduleRefusalsTest extends ScheduleFixture {
         add(Acl.allow("ann", Operation.WRITE, ResourceType.TOPIC, target));
         askAs("ann", produce(0, at(PAST, "k", "allowed")));
         assertDelivered("allowed");
+    }
+
+    @Test
+    void aRequestThatIsOlderThanItsTopicNeedsTheRightOnTheTarget() {
+        createTarget();
+        add(Acl.allow("ann", Operation.WRITE, ResourceType.TOPIC, later));
+        before(request -> request instanceof Produce, _ -> {
+            ask(creation(1));
+            assertEquals(0, list().waiting());
+        });
+        assertRefused(ErrorCode.TOPIC_DENIED, "write", () -> askAs("ann", produce(0, at(PAST, "k", "denied"))));
+        assertDelivered();
     }
 
     @Test

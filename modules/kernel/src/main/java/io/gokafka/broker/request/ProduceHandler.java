@@ -8,19 +8,26 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /** Produces. On the caller's thread, so that the order of its requests is that of the log. */
 final class ProduceHandler implements Handler<Produce, Produce.Result> {
     private final TopicLookup lookup;
+    private final BiConsumer<Produce, RequestContext> condition;
 
-    ProduceHandler(TopicLookup lookup) {
+    ProduceHandler(TopicLookup lookup, BiConsumer<Produce, RequestContext> condition) {
         this.lookup = lookup;
+        this.condition = condition;
     }
 
     @Override
     public CompletableFuture<Produce.Result> handle(Produce request, RequestContext context)
             throws InterruptedException {
         HostedPartition target = target(request, context);
+        if (target instanceof Partition p && !p.config().checked().isEmpty()) {
+            // This broker may have learnt of the topic only after the client's rights were checked.
+            condition.accept(request, context);
+        }
         return switch (target) {
             case Partition p
             when p.replica().isLeader() -> {

@@ -89,7 +89,10 @@ public final class RequestHandlers {
                 kernel.topicCreation(),
                 failures,
                 config.topics().autoCreate());
-        router.add(Produce.class, new ProduceHandler(lookup));
+        router.add(
+                Produce.class,
+                new ProduceHandler(
+                        lookup, (request, client) -> kernel.security().checkCondition(request, client, router)));
         FetchHandler fetch = new FetchHandler(lookup, failures);
         topics.watchBy(() -> new WatchedPartitions(lookup, failures));
         ClientQuotas quotas = kernel.security().quotas();

@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.AddressLimit;
@@ -16,6 +17,7 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.dynamic.CurrentLimits;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.security.access.Asker;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.security.access.GuardedRequests;
@@ -142,6 +144,12 @@ public final class BrokerSecurity implements AutoCloseable {
         return ports.mode() == SecurityMode.OFF && !audit.isOn()
                 ? broker
                 : new GuardedRequests(broker, authorizer, featureRules, topics, autoCreate, this::isPeer);
+    }
+
+    /** Checks a feature's condition for a request once more. Throws the condition's refusal. */
+    public void checkCondition(Request<?> request, RequestContext client, Requests broker) {
+        var _ = featureRules.checkCondition(
+                request, new Asker(client, request.getClass().getSimpleName(), authorizer, broker));
     }
 
     /** The TLS that this broker connects to the others with; empty when it connects in plain. */

@@ -31,7 +31,8 @@ public final class FeatureRules {
     }
 
     /**
-     * A further condition for a request. Called before the request's rule, on the broker that the client has asked.
+     * A further condition for a request. Called before the request's rule, on the broker that the client has asked. The condition
+     * of a produce request is called again before the append, if the topic has a checked setting.
      *
      * @param <Q> the request
      */
@@ -67,8 +68,9 @@ public final class FeatureRules {
         }
     }
 
+    /** Returns the request for the rule. Throws {@link RequestException} when the request's condition refuses. */
     @SuppressWarnings("unchecked") // addCondition() pairs each kind with a condition of its type
-    <Q extends Request<?>> Q checkCondition(Q request, Asker who) {
+    public <Q extends Request<?>> Q checkCondition(Q request, Asker who) {
         Condition<Q> condition = (Condition<Q>) conditions.get(request.getClass());
         return condition == null ? request : condition.check(request, who);
     }
