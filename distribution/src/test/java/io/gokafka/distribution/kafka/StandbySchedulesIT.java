@@ -88,6 +88,29 @@ final class StandbySchedulesIT {
         }
     }
 
+    @Test
+    void aPlannedPromotionWaitsUntilTheSourceIsPaused(@TempDir Path first, @TempDir Path second) throws Exception {
+        try (TestCluster primary = new TestCluster(first);
+                TestCluster standby = new TestCluster(second, "link-sync-interval=200ms")) {
+            Kafka source = start(primary);
+            Kafka copy = start(standby);
+            ScheduledMails.createTopics(primary);
+            standby.run("links", "create", "primary", "--from", source.bootstrap());
+            mails.schedule(source, Client.JAVA, mails.newKeys(MAILS), Duration.ofSeconds(1));
+            Await.until(
+                    "the mails are copied",
+                    Kafka.PATIENCE,
+                    () -> ScheduledMails.delivered(copy).size() == MAILS);
+
+            Image.Result early = standby.attempt("links", "promote", "primary", "--topics", "*", "--deadline", "8s");
+            assertTrue(early.exit() != 0 && early.toString().contains("schedule.paused=true"), early::toString);
+
+            setPaused(primary, true);
+            Image.Result done = standby.attempt("links", "promote", "primary", "--topics", "*");
+            assertTrue(done.exit() == 0 && done.out().contains("schedule.paused=false"), done::toString);
+        }
+    }
+
     private static void setPaused(TestCluster cluster, boolean isPaused) {
         try (GokafkaClient client = cluster.connect()) {
             client.topics()

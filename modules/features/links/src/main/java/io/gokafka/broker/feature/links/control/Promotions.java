@@ -164,16 +164,26 @@ final class Promotions {
         }
         return areLevel(open, copies)
                 ? copies.stream()
-                        .map(copy -> step(copy, CopyState.SEALING, PromotionRules.notes(copy, findings)))
+                        .map(copy -> step(copy, CopyState.SEALING, notes(copy, findings)))
                         .toList()
                 : List.of();
+    }
+
+    private List<String> notes(Copy copy, List<Finding> findings) {
+        return Stream.concat(
+                        ScheduleCopies.noteOnPause(cluster.image(), copy.name()).stream(),
+                        PromotionRules.notes(copy, findings).stream())
+                .toList();
     }
 
     /** Whether all copies have all of the source's records now. */
     private boolean areLevel(Source open, List<Copy> copies) {
         Map<TopicPartition, Outcome<SourceLogs.Bounds>> bounds = Copy.bounds(open, copies);
         Map<Copy, Wait> behind = new LinkedHashMap<>();
-        copies.forEach(copy -> PromotionRules.obstacle(copy, bounds).ifPresent(wait -> behind.put(copy, wait)));
+        copies.forEach(copy -> PromotionRules.obstacleHere(copy)
+                .or(() -> ScheduleCopies.obstacle(cluster.image(), copy.name()))
+                .or(() -> PromotionRules.obstacle(copy, bounds))
+                .ifPresent(wait -> behind.put(copy, wait)));
         if (!behind.isEmpty()) {
             List<String> names = behind.keySet().stream().map(Copy::name).toList();
             Wait ofOthers = new Wait(
