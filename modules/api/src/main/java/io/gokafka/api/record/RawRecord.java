@@ -81,6 +81,15 @@ public final class RawRecord {
         return last;
     }
 
+    /**
+     * The number of headers, without decoding them.
+     *
+     * @throws InvalidBatchException when the number is malformed
+     */
+    public int headerCount() {
+        return Varint.readInt(bytes.duplicate().position(valueAt + Math.max(0, valueSize)));
+    }
+
     /** Whether it has no value: a tombstone in a compacted topic. */
     public boolean isTombstone() {
         return valueSize == NULL;

@@ -3,6 +3,7 @@ package io.gokafka.broker.lifecycle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.AlterAcls;
@@ -14,9 +15,12 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The records, settings and users that a schedule topic refuses. */
@@ -48,6 +52,38 @@ final class ScheduleRefusalsTest extends ScheduleFixture {
 
         assertEquals(0, list().waiting());
         assertTrue(list().lastRefusal().contains("schema id"));
+    }
+
+    @Test
+    void headersAreLimitedAndCountAsMemory() {
+        createBoth();
+        Header[] many = Collections.nCopies(1000, Header.of("", "")).toArray(Header[]::new);
+        assertRefused(ErrorCode.INVALID_RECORD, "1001 headers", () -> send(at(future, "k", "v", many)));
+
+        send(IntStream.range(0, 50)
+                .mapToObj(i -> at(future, "k" + i, "v", Arrays.copyOf(many, 999)))
+                .toArray(Record[]::new));
+        assertEquals(50, list().waiting());
+        assertEquals(20, list().schedules().size(), "so many decoded records fit into 2 MiB");
+    }
+
+    @Test
+    void aCancellationInAnOpenTransactionMakesRoomOnlyOnce() {
+        createBoth();
+        send(IntStream.range(0, MAX_WAITING)
+                .mapToObj(i -> at(future, "k" + i, "v"))
+                .toArray(Record[]::new));
+        var end = sendInTransaction(replacements("first"));
+        assertRefused(ErrorCode.STATE_LIMIT_REACHED, "full", () -> send(replacements("second")));
+        send(tombstone("k0"));
+        end.accept(true);
+    }
+
+    private Record[] replacements(String prefix) {
+        return IntStream.range(0, MAX_WAITING / 4)
+                .boxed()
+                .flatMap(i -> Stream.of(tombstone("k" + i), at(future, prefix + i, "v")))
+                .toArray(Record[]::new);
     }
 
     @Test

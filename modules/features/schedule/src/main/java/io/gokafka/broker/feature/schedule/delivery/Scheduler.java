@@ -191,7 +191,7 @@ public final class Scheduler {
                     log.log().name(),
                     cause);
         }
-        failure = Optional.of("the last delivery has failed: " + cause);
+        failure = Optional.of("the broker repeats a delivery that has failed: " + cause);
     }
 
     /** Makes at most one delivery. Returns the milliseconds until the next round. */

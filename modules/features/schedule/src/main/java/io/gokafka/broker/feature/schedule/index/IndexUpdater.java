@@ -175,8 +175,7 @@ final class IndexUpdater {
             if (key != null && due == NEVER) {
                 index.cancel(digests.of(key), record.offset());
             } else if (key != null) {
-                index.schedule(new Waiting(
-                        digests.of(key), record.offset(), due, record.bytes().remaining()));
+                index.schedule(new Waiting(digests.of(key), record.offset(), due, Waiting.bytesOf(record)));
             }
         }
         fitIntoBudget();

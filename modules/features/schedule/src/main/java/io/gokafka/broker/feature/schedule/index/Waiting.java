@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.schedule.index;
 
+import io.gokafka.api.record.RawRecord;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 public final class Waiting {
     /** The order of delivery. */
     static final Comparator<Waiting> ORDER = (a, b) -> a.compareTo(b.due, b.offset);
+
+    /** What the objects of a decoded header take. */
+    private static final long HEADER_BYTES = 100;
 
     final long keyHigh;
     final int keyLow;
@@ -38,9 +42,14 @@ public final class Waiting {
         return due;
     }
 
-    /** The record's size without compression. */
+    /** The record's size without compression, plus the heap that its headers other than {@code deliver-at} take when decoded. */
     public int bytes() {
         return bytes;
+    }
+
+    static int bytesOf(RawRecord record) {
+        long bytes = record.bytes().remaining() + HEADER_BYTES * (record.headerCount() - 1);
+        return Math.clamp(bytes, 0, Integer.MAX_VALUE);
     }
 
     KeyDigest key() {

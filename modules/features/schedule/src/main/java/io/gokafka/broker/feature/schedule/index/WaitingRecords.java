@@ -120,11 +120,11 @@ public final class WaitingRecords implements AutoCloseable {
             return true;
         }
         Growth growth = current(_ -> Decompression.withRecords(batch, this::growthBy));
-        long added = growth.newKeys() - growth.cancelledKeys();
-        return added <= 0 || budget.admits(added) || (growth.cancelledKeys() > 0 && budget.admitsInMargin(added));
+        long added = growth.keys();
+        return added <= 0 || budget.admits(added) || (growth.cancels() && budget.admitsInMargin(added));
     }
 
-    private record Growth(long newKeys, long cancelledKeys) {}
+    private record Growth(long keys, boolean cancels) {}
 
     private Growth growthBy(RawRecords records) {
         long newKeys = 0;
@@ -139,7 +139,11 @@ public final class WaitingRecords implements AutoCloseable {
                 newKeys++;
             }
         }
-        return new Growth(newKeys, cancelled.size());
+        // An open transaction may have cancelled a held key already, and have used its room.
+        long freed = cancelled.stream()
+                .filter(record -> !updater.index().isHeld(record))
+                .count();
+        return new Growth(newKeys - freed, !cancelled.isEmpty());
     }
 
     /** Leaves a record out of {@link #due} until {@link #retryRefused}. */

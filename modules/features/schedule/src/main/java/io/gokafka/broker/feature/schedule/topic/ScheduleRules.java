@@ -9,9 +9,10 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.text.Printable;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ public record ScheduleRules(
         TopicPartition partition, int partitionCount, Optional<Target> target, long now, Duration timeout) {
     /** A later time is a mistake, such as microseconds since 1970. */
     private static final long MAX_AHEAD_MILLIS = Duration.ofDays(3660).toMillis();
+
+    /** A header takes two bytes in a batch, but some objects when its record is checked or delivered. */
+    private static final int MAX_HEADERS = 1000;
 
     /**
      * Returns how many of the records are no tombstones.
@@ -49,6 +53,10 @@ public record ScheduleRules(
     }
 
     private void check(RawRecord raw) {
+        if (raw.headerCount() > MAX_HEADERS) {
+            throw new IllegalArgumentException("the record has " + raw.headerCount() + " headers, and " + MAX_HEADERS
+                    + " are allowed: move the others into the value");
+        }
         Record record = raw.decode();
         checkKey(record.key());
         if (raw.isTombstone()) {
@@ -74,7 +82,10 @@ public record ScheduleRules(
     }
 
     private RequestException refusal(ErrorCode code, RawRecord record, int index, RuntimeException cause) {
-        String key = Printable.text(Objects.requireNonNullElse(record.decode().keyText(), ""));
+        ByteBuffer bytes = record.key();
+        String key = bytes == null
+                ? ""
+                : Printable.text(StandardCharsets.UTF_8.decode(bytes).toString());
         return new Failure(
                         code,
                         "schedule topic '" + partition.topic() + "' refuses the record with key '" + key + "': "
