@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class QueueStallTest extends QueueFixture {
     @Test
     void anotherMemberHasThePartitionOfAStalledMemberBeforeTheLockEnds() {
-        ask(new CreatePartitions(TOPIC, 2, List.of(), false));
+        addPartition();
         assignment("ann");
         Member other = new Member("bob", new SharedPartition(TOPIC, 1));
         assertEquals(List.of(1), assignment("bob"));
@@ -61,8 +61,18 @@ final class QueueStallTest extends QueueFixture {
         assertEquals(List.of("a#1"), bob.receive(1));
     }
 
-    private void joinBoth() {
+    private void addPartition() {
         ask(new CreatePartitions(TOPIC, 2, List.of(), false));
+        Await.until(
+                "the new partition has a leader",
+                () -> world.hosted
+                        .find(TOPIC, 1)
+                        .filter(added -> added.replica().isLeaderReady())
+                        .isPresent());
+    }
+
+    private void joinBoth() {
+        addPartition();
         assignment("ann");
         assertEquals(List.of(1), assignment("bob"));
     }
