@@ -67,7 +67,7 @@ public final class RawRecord {
      * @throws InvalidBatchException when the headers are malformed
      */
     public @Nullable ByteBuffer lastHeader(byte[] name) {
-        ByteBuffer in = bytes.duplicate().position(valueAt + Math.max(0, valueSize));
+        ByteBuffer in = headerBytes();
         ByteBuffer last = null;
         for (int left = Varint.readInt(in); left > 0; left--) {
             int nameSize = fieldSize(in);
@@ -87,7 +87,7 @@ public final class RawRecord {
      * @throws InvalidBatchException when the number is malformed
      */
     public int headerCount() {
-        return Varint.readInt(bytes.duplicate().position(valueAt + Math.max(0, valueSize)));
+        return Varint.readInt(headerBytes());
     }
 
     /** Whether it has no value: a tombstone in a compacted topic. */
@@ -106,9 +106,13 @@ public final class RawRecord {
      * @throws InvalidBatchException when its headers, which nobody has looked at yet, are malformed
      */
     public Record decode() {
-        ByteBuffer headers = bytes.duplicate().position(valueAt + Math.max(0, valueSize));
+        ByteBuffer headers = headerBytes();
         return new Record(
                 offset, timestamp, copy(keyAt, keySize), copy(valueAt, valueSize), HeaderDecoder.decode(headers));
+    }
+
+    private ByteBuffer headerBytes() {
+        return bytes.duplicate().position(valueAt + Math.max(0, valueSize));
     }
 
     private byte @Nullable [] copy(int at, int size) {

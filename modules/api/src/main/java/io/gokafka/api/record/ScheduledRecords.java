@@ -99,4 +99,9 @@ public final class ScheduledRecords {
         }
         return WITHOUT_ZONE.matcher(time).matches() ? "the time has no zone" : "the time cannot be read";
     }
+
+    /** Whether a schedule topic's settings hold its deliveries back. */
+    public static boolean isPaused(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.getOrDefault(PAUSED, "").strip());
+    }
 }

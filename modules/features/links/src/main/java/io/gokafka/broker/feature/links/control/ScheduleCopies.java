@@ -54,7 +54,7 @@ final class ScheduleCopies {
     /** What a planned promotion waits for. The source could deliver between the last records that the link copies of the two topics. */
     static Optional<PromotionRules.Wait> obstacle(ClusterImage image, String topic) {
         return scheduleTopic(image, topic)
-                .filter(found -> !isPaused(found))
+                .filter(found -> !ScheduledRecords.isPaused(found.configs()))
                 .map(_ -> PromotionRules.Wait.passing(
                         "waits until the source stops its deliveries: set schedule.paused=true on the source's topic"));
     }
@@ -62,18 +62,13 @@ final class ScheduleCopies {
     /** The step that is left after a promotion. */
     static Optional<String> noteOnPause(ClusterImage image, String topic) {
         return scheduleTopic(image, topic)
-                .filter(ScheduleCopies::isPaused)
+                .filter(found -> ScheduledRecords.isPaused(found.configs()))
                 .map(_ -> "The topic is paused: set schedule.paused=false in this cluster only.");
     }
 
     private static Optional<ClusterImage.Topic> scheduleTopic(ClusterImage image, String name) {
         return image.topic(name)
                 .filter(topic -> ScheduledRecords.targetOf(topic.configs()).isPresent());
-    }
-
-    private static boolean isPaused(ClusterImage.Topic topic) {
-        return Boolean.parseBoolean(
-                topic.configs().getOrDefault(ScheduledRecords.PAUSED, "").strip());
     }
 
     /** What to do about records that only the source has of a promoted topic; empty for a topic that has nothing to do with schedules. */

@@ -38,7 +38,7 @@ public final class SchedulePart implements MetadataPart {
         if (target.isPresent()) {
             checkOtherSettings(configs);
             checkNoChain(image, topic, target.get());
-        } else if (ScheduleSettings.isPaused(configs)) {
+        } else if (ScheduledRecords.isPaused(configs)) {
             throw invalid("topic '" + topic
                     + "' has no schedule.target, so schedule.paused would hold nothing back: pause the schedule topic");
         }

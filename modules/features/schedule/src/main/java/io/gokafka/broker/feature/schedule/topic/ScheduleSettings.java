@@ -6,7 +6,6 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.List;
-import java.util.Map;
 
 /** The settings of a schedule topic. */
 public final class ScheduleSettings implements TopicSetting.Provider {
@@ -34,12 +33,6 @@ public final class ScheduleSettings implements TopicSetting.Provider {
                         "The user with whose rights a schedule topic delivers. The broker notes the user who sets schedule.target, except for a super user.",
                         _ -> "",
                         ScheduleSettings::checkOwner));
-    }
-
-    /** Whether an operator holds a topic's deliveries back. */
-    public static boolean isPaused(Map<String, String> configs) {
-        return Boolean.parseBoolean(
-                configs.getOrDefault(ScheduledRecords.PAUSED, "").strip());
     }
 
     /** Tools that copy a topic also write the empty default back. */

@@ -29,7 +29,7 @@ public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks, b
         if (image.copies().isReadOnly(schedules.id())) {
             return Optional.of("the topic is a read-only copy, and delivers nothing before its promotion");
         }
-        if (ScheduleSettings.isPaused(schedules.configs())) {
+        if (ScheduledRecords.isPaused(schedules.configs())) {
             return Optional.of("the topic is paused: set schedule.paused=false to deliver");
         }
         if (image.pausedRetention().contains(schedules.id())) {
