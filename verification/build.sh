@@ -1,8 +1,8 @@
 #!/bin/sh
-# Builds a module of this folder or of benchmarks/, and the image if the module runs it, when they are missing or older than their sources: verification/build.sh harness
+# Builds a module of this folder or of benchmarks/, and the image if the module runs it, when they are missing or older than their sources: verification/build.sh harness [--without-image]
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd -P)
-case $1 in
+case $* in
   benchmarks | harness) # these run the image as users get it: with its AOT caches
     "$root/gokafka" version >/dev/null
     if [ ! -f "$root/distribution/target/gokafka/lib/gokafka-server.aot" ]; then

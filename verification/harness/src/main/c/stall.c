@@ -1,4 +1,7 @@
-/* A disk that stalls, for LD_PRELOAD: while the file $HARNESS_STALL exists, each write and sync of a regular file waits. The log goes on. */
+/*
+ * A disk that stalls, for LD_PRELOAD: while the file $HARNESS_STALL exists, each write and sync of a regular file waits. The log goes on.
+ * While the file $HARNESS_SLOW exists, each sync takes 2 s.
+ */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <stdlib.h>
@@ -18,9 +21,19 @@ static int answering(int file) {
   return file;
 }
 
-int fsync(int file) { return syscall(SYS_fsync, answering(file)); }
+static int slow(int file) {
+  const char *sign = getenv("HARNESS_SLOW");
+  int before = errno;
+  if (sign && access(sign, F_OK) == 0) {
+    sleep(2);
+  }
+  errno = before;
+  return file;
+}
 
-int fdatasync(int file) { return syscall(SYS_fdatasync, answering(file)); }
+int fsync(int file) { return syscall(SYS_fsync, slow(answering(file))); }
+
+int fdatasync(int file) { return syscall(SYS_fdatasync, slow(answering(file))); }
 
 ssize_t write(int file, const void *bytes, size_t count) { return syscall(SYS_write, answering(file), bytes, count); }
 

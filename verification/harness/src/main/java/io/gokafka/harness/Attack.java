@@ -92,7 +92,7 @@ final class Attack {
         try (Watchdog _ = Watchdog.of("seed " + seed, options.duration.plus(PATIENCE), evidence::writeUnended);
                 Network network = environment.network()) {
             progress.accept("attack: seed " + seed + ", faults for " + options.duration.toSeconds() + " s, "
-                    + setup.flags() + ", " + network.name() + environment.why());
+                    + setup.flags() + ", " + network.name() + Environment.why());
             Layout layout = environment.layout(
                     evidence.folder(), number -> options.storage().isInRocksDb(number, seed), setup, settings());
             if (setup.tls()) {
@@ -128,13 +128,14 @@ final class Attack {
 
     private Result age(Environment environment) throws IOException {
         TieredStore objects = new TieredStore(evidence.folder());
-        Layout layout = environment.ageing(evidence.folder(), objects.create());
+        Layout layout = environment.ageing(
+                evidence.folder(), number -> options.storage().isInRocksDb(number, seed), objects.create());
         Credentials.plain();
         try (Watchdog _ = Watchdog.of("seed " + seed, PATIENCE.multipliedBy(options.months), evidence::writeUnended);
                 Network network = environment.network();
                 Cluster cluster = new Cluster(layout, network, PATIENCE)) {
             progress.accept(
-                    "attack: seed " + seed + ", " + options.months + " months, " + network.name() + environment.why());
+                    "attack: seed " + seed + ", " + options.months + " months, " + network.name() + Environment.why());
             cluster.begin(setup.brokers());
             return new YearRun(options, evidence, cluster, new Gauges(layout, objects.real()), progress).run();
         }

@@ -18,11 +18,14 @@ import java.util.stream.Stream;
  * What this machine offers.
  *
  * @param root the folder of the project
+ * @param image the folder of the brokers' image
  * @param proxies whether the network is made of proxies
  * @param clock the library that puts clocks off; empty when it cannot be made
  * @param consensus the name of the brokers' consensus plugin
  */
-record Environment(Path root, boolean proxies, Optional<Path> clock, String consensus) {
+record Environment(Path root, Path image, boolean proxies, Optional<Path> clock, String consensus) {
+    static final Path ROOT = Path.of(System.getProperty("gokafka.root", ".")).toAbsolutePath();
+
     /** Small segments, so that they are rolled; all is read every few seconds, so that damage does not go unnoticed. */
     private static final List<String> SETTINGS = List.of(
             "segment-bytes=1MiB",
@@ -48,20 +51,29 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
 
     private static final String IN_ROCKSDB = "storage=rocksdb";
 
+    /** Space is freed file by file, and a year's few records would not fill one file of the default size. */
+    private static final List<String> SMALL_SHARED_LOG =
+            List.of(IN_ROCKSDB, "storage.rocksdb.file-size=256KiB", "storage.rocksdb.max-wal=4MiB");
+
     /** @throws IllegalArgumentException when the machine has not what the options ask for */
     static Environment of(Options options) {
-        boolean namespaces = Boolean.getBoolean("gokafka.harness.namespaces");
-        if (options.network.equals("namespaces") && !namespaces) {
-            throw new IllegalArgumentException(
-                    "no network namespaces: " + System.getProperty("gokafka.harness.obstacle", "start it by ./attack"));
+        if (options.network.equals("namespaces")) {
+            requireNamespaces();
         }
         boolean proxies = hasProxies(options);
         if (options.tls && proxies) {
             throw new IllegalArgumentException(
                     "--tls needs network namespaces: proxies tell brokers apart by what they send");
         }
-        Path root = Path.of(System.getProperty("gokafka.root", ".")).toAbsolutePath();
-        return new Environment(root, proxies, Clocks.library(root), options.consensus);
+        return new Environment(ROOT, options.image.toAbsolutePath(), proxies, Clocks.library(ROOT), options.consensus);
+    }
+
+    /** @throws IllegalArgumentException when this process cannot make network namespaces */
+    static void requireNamespaces() {
+        if (!Boolean.getBoolean("gokafka.harness.namespaces")) {
+            throw new IllegalArgumentException(
+                    "no network namespaces: " + System.getProperty("gokafka.harness.obstacle", "start it by ./attack"));
+        }
     }
 
     /** Whether the brokers will stand behind proxies. */
@@ -74,9 +86,9 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
     }
 
     /** Why there is no better network; nothing when there is none better. */
-    String why() {
+    static String why() {
         String obstacle = System.getProperty("gokafka.harness.obstacle", "");
-        return proxies && !obstacle.isEmpty() ? ", as " + obstacle : "";
+        return obstacle.isEmpty() ? "" : ", as " + obstacle;
     }
 
     /** Whether brokers have clocks that can be set. */
@@ -87,7 +99,7 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
     /** Brokers as users have them, on their defaults. */
     Layout plain(Path folder, IntPredicate inRocksDb) {
         return new Layout(
-                root.resolve("distribution/target/gokafka"),
+                image,
                 folder,
                 List.of("consensus=" + consensus),
                 Map.of("GOKAFKA_JVM_OPTS", "-XX:-UsePerfData"),
@@ -96,9 +108,24 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
                         : new NodeStorage("file", List.of("storage=file"), false));
     }
 
+    /** Brokers with the default settings, whose syncs can be slowed down. */
+    Layout forDowntime(Path folder, IntPredicate inRocksDb, Setup setup) {
+        Layout plain = plain(folder, inRocksDb);
+        return new Layout(image, folder, plain.settings(), shortLived(setup), plain.storages());
+    }
+
+    /** The variables of a broker that lives for about a minute: the second compiler would take more of a small machine than it gives back. */
+    private Map<String, String> shortLived(Setup setup) {
+        String processors =
+                setup.processors() == Setup.OF_THE_MACHINE ? "" : " -XX:ActiveProcessorCount=" + setup.processors();
+        Map<String, String> variables = new HashMap<>();
+        variables.put("GOKAFKA_JVM_OPTS", "-XX:-UsePerfData -XX:TieredStopAtLevel=1" + processors);
+        clock.ifPresent(library -> variables.putAll(Clocks.variables(library, "{clock}")));
+        return variables;
+    }
+
     /**
      * Brokers whose clocks can be made to fail, and whose disks can too, with small segments, a small journal and small shared files.
-     * They live for a minute at most: the second compiler would take more of a small machine than it gives back.
      *
      * @param further settings of all brokers, as {@code key=value}
      */
@@ -110,13 +137,10 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
                 "storage.rocksdb.write-buffers=4MiB",
                 "storage.rocksdb.max-wal=4MiB",
                 "storage.rocksdb.file-size=256KiB");
-        String processors =
-                setup.processors() == Setup.OF_THE_MACHINE ? "" : " -XX:ActiveProcessorCount=" + setup.processors();
-        Map<String, String> variables = new HashMap<>(Map.of(
-                "GOKAFKA_HEAP", "256m", "GOKAFKA_JVM_OPTS", "-XX:-UsePerfData -XX:TieredStopAtLevel=1" + processors));
-        clock.ifPresent(library -> variables.putAll(Clocks.variables(library, "{clock}")));
+        Map<String, String> variables = shortLived(setup);
+        variables.put("GOKAFKA_HEAP", "256m");
         return new Layout(
-                root.resolve("distribution/target/gokafka"),
+                image,
                 folder,
                 Stream.of(SETTINGS, List.of("consensus=" + consensus), further)
                         .flatMap(List::stream)
@@ -130,7 +154,7 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
      *
      * @throws IllegalArgumentException when the clocks cannot be set
      */
-    Layout ageing(Path folder, List<String> further) {
+    Layout ageing(Path folder, IntPredicate inRocksDb, List<String> further) {
         Path library = clock.orElseThrow(
                 () -> new IllegalArgumentException("--workload year needs Linux and a C compiler: install gcc"));
         Map<String, String> variables = new HashMap<>(Clocks.variables(library, "{clock}"));
@@ -141,13 +165,15 @@ record Environment(Path root, boolean proxies, Optional<Path> clock, String cons
                         + " -XX:MarkSweepDeadRatio=0" // a full collection leaves no garbage
                         + " -Dgokafka.test.cleanup-grace-seconds=2");
         return new Layout(
-                root.resolve("distribution/target/gokafka"),
+                image,
                 folder,
                 Stream.of(OF_A_YEAR, List.of("consensus=" + consensus), further)
                         .flatMap(List::stream)
                         .toList(),
                 variables,
-                _ -> new NodeStorage("file", List.of("storage=file", "storage.file.journal=1MiB"), false));
+                number -> inRocksDb.test(number)
+                        ? new NodeStorage("rocksdb", SMALL_SHARED_LOG, false)
+                        : new NodeStorage("file", List.of("storage=file", "storage.file.journal=1MiB"), false));
     }
 
     private NodeStorage onFaultyDisk(String plugin, String... settings) {

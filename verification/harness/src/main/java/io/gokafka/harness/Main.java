@@ -2,6 +2,7 @@ package io.gokafka.harness;
 
 import com.beust.jcommander.JCommander;
 import com.beust.jcommander.ParameterException;
+import io.gokafka.harness.downtime.Disruption;
 import io.gokafka.harness.fault.Fault;
 import io.gokafka.harness.fault.Faults;
 import io.gokafka.harness.fault.Schedule;
@@ -29,7 +30,7 @@ public final class Main {
         try {
             commander.parse(args);
             options.check();
-            faults = Faults.named(options.faults);
+            faults = options.isDowntime() ? List.of() : Faults.named(options.faults);
         } catch (ParameterException | IllegalArgumentException e) {
             System.err.println("attack: " + e.getMessage());
             return USAGE;
@@ -38,8 +39,17 @@ public final class Main {
             commander.usage();
             return 0;
         }
+        if (options.list && options.isDowntime()) {
+            System.out.print(Disruption.list());
+            return 0;
+        }
         if (options.list) {
             Faults.withMistakes().forEach(f -> System.out.printf("%-22s %s%n", f.name(), f.description()));
+            return 0;
+        }
+        if (options.isDowntime() && Environment.hasProxies(options) && !options.network.equals("namespaces")) {
+            System.out.println("attack: SKIPPED: --workload downtime has no network namespaces to drop packets in"
+                    + Environment.why());
             return 0;
         }
         if (options.gaps > 0) {
@@ -78,7 +88,9 @@ public final class Main {
         List<Long> broken = new ArrayList<>();
         for (long seed = first; seed < first + options.seeds; seed++) {
             try {
-                Result outcome = new Attack(options, setup(options, seed), faults, seed, System.err::println).run();
+                Result outcome = options.isDowntime()
+                        ? new DowntimeAttack(options, setup(options, seed), seed, System.err::println).run()
+                        : new Attack(options, setup(options, seed), faults, seed, System.err::println).run();
                 System.out.println(outcome.line());
                 if (!outcome.holds()) {
                     broken.add(seed);
@@ -101,7 +113,7 @@ public final class Main {
                     + setup(options, broken.getFirst()).flags()
                     + " --workload " + options.workload + " --rate " + options.rate + " --storage " + options.storage
                     + (options.isYear() ? " --months " + options.months : "") + (options.tiering ? " --tiering" : "")
-                    + " --consensus " + options.consensus + " --network "
+                    + " --image " + options.image + " --consensus " + options.consensus + " --network "
                     + options.network
                     + " --writable-within " + options.writableWithin.toSeconds() + "s --equal-within "
                     + options.equalWithin.toSeconds() + "s");

@@ -2,6 +2,7 @@ package io.gokafka.harness;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParameterException;
+import io.gokafka.harness.downtime.Disruption;
 import io.gokafka.harness.year.MonthlyFigures;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +27,7 @@ final class Options {
     @Parameter(
             names = "--workload",
             description =
-                    "who uses the cluster: clients (producers, consumers, groups), pipeline (Kafka Connect and Kafka Streams), queues (the workers of a share group) or year (clients that leave state behind, under a fast clock)")
+                    "who uses the cluster: clients (producers, consumers, groups), pipeline (Kafka Connect and Kafka Streams), queues (the workers of a share group), downtime (clients whose waits during a fault are judged) or year (clients that leave state behind, under a fast clock)")
     String workload = "clients";
 
     @Parameter(names = "--months", description = "how many months --workload year simulates, 3 to 120")
@@ -66,10 +67,13 @@ final class Options {
     @Parameter(
             names = "--storage",
             description = "what brokers keep their logs in: file, rocksdb, or mixed (every other broker on each)")
-    String storage = "file";
+    String storage = "rocksdb";
 
     @Parameter(names = "--consensus", description = "the brokers' consensus plugin: jgroups or jgroups-raft")
     String consensus = "jgroups";
+
+    @Parameter(names = "--image", description = "the folder of the image that is attacked")
+    Path image = Environment.ROOT.resolve("distribution/target/gokafka");
 
     @Parameter(names = "--network", description = "auto, namespaces or proxy")
     String network = "auto";
@@ -79,7 +83,7 @@ final class Options {
             description =
                     "where the runs' folders are made; one that holds the history of an earlier run of the seed is renamed to "
                             + "seed-N.1, that one to seed-N.2, up to .5")
-    Path directory = Path.of(System.getProperty("gokafka.root", ".")).resolve("verification/harness/target/attack");
+    Path directory = Environment.ROOT.resolve("verification/harness/target/attack");
 
     @Parameter(
             names = "--tls",
@@ -128,9 +132,11 @@ final class Options {
         require(rate >= 1 && rate <= 100_000, "--rate must be 1 to 100000, not " + rate);
         require(duration.compareTo(Duration.ofSeconds(1)) >= 0, "--duration must be 1s or more");
         require(
-                workload.equals("clients") || isPipeline() || isQueues() || isYear(),
-                "--workload must be clients, pipeline, queues or year, not '" + workload + "'");
-        require(!isPipeline() || (!dryRun && gaps == 0), "--dry-run and --gaps go with --workload clients only");
+                workload.equals("clients") || isPipeline() || isQueues() || isDowntime() || isYear(),
+                "--workload must be clients, pipeline, queues, downtime or year, not '" + workload + "'");
+        require(
+                !(isPipeline() || isDowntime()) || (!dryRun && gaps == 0),
+                "--dry-run and --gaps go with --workload clients only");
         require(!isQueues() || gaps == 0, "--gaps goes with --workload clients only");
         require(!tls || (!isPipeline() && gaps == 0), "--tls goes with neither --workload pipeline nor --gaps");
         require(!tiering || (workload.equals("clients") && gaps == 0), "--tiering goes with --workload clients only");
@@ -141,9 +147,12 @@ final class Options {
                                 && !dryRun
                                 && gaps == 0
                                 && faults.equals("all")
-                                && storage.equals("file")
                                 && (processors == null || processors == 0)),
-                "--workload year goes with none of --tls, --dry-run, --gaps, --faults, --storage and --processors");
+                "--workload year goes with none of --tls, --dry-run, --gaps, --faults and --processors");
+        require(!isDowntime() || brokers == null || brokers >= 3, "--workload downtime needs 3 brokers or more");
+        if (isDowntime()) {
+            var _ = Disruption.named(faults);
+        }
         var _ = storage();
         require(
                 network.equals("auto") || network.equals("namespaces") || network.equals("proxy"),
@@ -152,6 +161,10 @@ final class Options {
 
     boolean isPipeline() {
         return workload.equals("pipeline");
+    }
+
+    boolean isDowntime() {
+        return workload.equals("downtime");
     }
 
     boolean isYear() {

@@ -14,12 +14,12 @@ record Setup(int brokers, boolean tls, int processors) {
     private static final int MANY_PROCESSORS = 16;
 
     /**
-     * Chooses for a seed. The pipeline and the year run on three plain brokers unless the options say otherwise.
+     * Chooses for a seed. The pipeline, the year and the runs of downtime are on three plain brokers unless the options say otherwise.
      *
      * @param tlsIsPossible false behind proxies, which must read what brokers send
      */
     static Setup of(Options options, long seed, boolean tlsIsPossible) {
-        boolean varies = !options.isPipeline() && !options.isYear();
+        boolean varies = !options.isPipeline() && !options.isYear() && !options.isDowntime();
         boolean five = varies && (Faults.isTurnOfTwoDown(seed) || Math.floorMod(seed, 5) == 1);
         boolean tls = varies && tlsIsPossible && !options.plain && Math.floorMod(seed, 3) == 0;
         boolean many = varies && Math.floorMod(seed, 7) % 2 == 1;

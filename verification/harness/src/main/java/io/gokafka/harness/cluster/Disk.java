@@ -179,6 +179,11 @@ public final class Disk {
         return layout.directory().resolve(id + ".stalled").toAbsolutePath();
     }
 
+    /** Each sync takes 2 s while this file exists. */
+    public Path slowSign() {
+        return stallSign().resolveSibling(id + ".slow");
+    }
+
     /** Runs {@code gokafka storage rejoin}; the broker is stopped. */
     public void rejoin() throws IOException {
         Shell.run(layout.image().resolve("bin/gokafka").toString(), "storage", "rejoin", data().toString());

@@ -36,6 +36,7 @@ final class Launch {
                 .replaceAll((key, value) ->
                         value.replace("{clock}", layout.clock(id).toString()));
         builder.environment().put("HARNESS_STALL", disk.stallSign().toString());
+        builder.environment().put("HARNESS_SLOW", disk.slowSign().toString());
         return builder;
     }
 

@@ -2,7 +2,12 @@ package io.gokafka.harness.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.harness.Await;
 import io.gokafka.harness.Shell;
 import io.gokafka.harness.net.Network;
@@ -133,6 +138,18 @@ public final class Node {
     /** Says whether it is being removed from the cluster. A broker stops by itself when its removal is complete. */
     public synchronized void setLeaving(boolean isLeaving) {
         leaving = isLeaving;
+    }
+
+    /** Asks once for the broker's removal, and says whether the broker is out. */
+    public boolean removeBy(GokafkaClient client) {
+        try {
+            client.brokers().remove(new BrokerId(id));
+            return true;
+        } catch (RequestException e) {
+            return e.code() == ErrorCode.UNKNOWN_BROKER; // the answer to an earlier attempt was lost
+        } catch (OperationTimeoutException e) {
+            return false;
+        }
     }
 
     /** Whether its removal, or a fault of its disk, explains that it ends now. */

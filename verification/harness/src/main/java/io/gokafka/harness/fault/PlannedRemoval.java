@@ -1,10 +1,6 @@
 package io.gokafka.harness.fault;
 
-import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.harness.Await;
 import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Credentials;
@@ -78,7 +74,7 @@ final class PlannedRemoval implements Fault {
         leaving.setLeaving(true);
         // With the client's own time-outs: the broker answers after up to 6 s.
         try (GokafkaClient client = GokafkaClient.connect(Credentials.config(String.join(",", cluster.grpc())))) {
-            while (!cluster.isClosed() && !remove(client, leaving)) {
+            while (!cluster.isClosed() && !leaving.removeBy(client)) {
                 Await.pause(PAUSE_MILLIS);
             }
         }
@@ -92,18 +88,6 @@ final class PlannedRemoval implements Fault {
         cluster.start(leaving);
         while (!leaving.isReady() && !cluster.isClosed()) {
             Await.pause(PAUSE_MILLIS);
-        }
-    }
-
-    /** Says whether the broker is out. */
-    private static boolean remove(GokafkaClient client, Node leaving) {
-        try {
-            client.brokers().remove(new BrokerId(leaving.id()));
-            return true;
-        } catch (RequestException e) {
-            return e.code() == ErrorCode.UNKNOWN_BROKER; // the answer to an earlier attempt was lost
-        } catch (OperationTimeoutException e) {
-            return false;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.harness.net;
 
 import io.gokafka.harness.Shell;
+import io.gokafka.harness.net.Restriction.BlackHole;
 import io.gokafka.harness.net.Restriction.Blocked;
 import io.gokafka.harness.net.Restriction.Lossy;
 import io.gokafka.harness.net.Restriction.Slow;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Each broker in a network namespace of its own, all joined by a bridge in the namespace of the harness, which is itself cut off
@@ -112,19 +114,18 @@ public final class NamespaceNetwork implements Network {
         applied = List.copyOf(restrictions);
     }
 
-    /** What a broker sends, and what clients send to it, is dropped in its own namespace. */
     private static Set<Restriction> concerning(int number, Set<Restriction> all) {
-        Set<Restriction> found = new HashSet<>();
-        for (Restriction restriction : all) {
-            if (restriction.from() == number
-                    || (restriction instanceof Blocked(int from, int to) && from == Restriction.CLIENTS && to == number)
-                    || (restriction instanceof Lossy(int sender, int receiver, int percent)
-                            && sender == Restriction.CLIENTS
-                            && receiver == number)) {
-                found.add(restriction);
-            }
-        }
-        return found;
+        return all.stream().filter(each -> placeOf(each) == number).collect(Collectors.toSet());
+    }
+
+    /** The broker in whose namespace a restriction is applied. The clients' namespace has no rules. */
+    private static int placeOf(Restriction restriction) {
+        return switch (restriction) {
+            case Blocked(int from, int to) -> from == Restriction.CLIENTS ? to : from;
+            case Lossy(int from, int to, _) -> from == Restriction.CLIENTS ? to : from;
+            case BlackHole(int from, int to, _) -> to == Restriction.CLIENTS ? from : to;
+            case Slow(int from, _) -> from;
+        };
     }
 
     private void apply(int number, Set<Restriction> restrictions) throws IOException {
@@ -138,6 +139,8 @@ public final class NamespaceNetwork implements Network {
                     chain.append(match(from, to, number)).append(" drop\n");
                 case Lossy(int from, int to, int percent) ->
                     chain.append(match(from, to, number)).append(" numgen random mod 100 < " + percent + " drop\n");
+                case BlackHole(int from, int to, int mtu) ->
+                    chain.append(match(from, to, number)).append(" meta length > " + mtu + " drop\n");
                 case Slow(int from, int rate) -> kbit = kbit == 0 ? rate : Math.min(kbit, rate);
             }
         }

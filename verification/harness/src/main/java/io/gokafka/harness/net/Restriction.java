@@ -14,6 +14,9 @@ public sealed interface Restriction {
     /** Nothing of what {@code from} sends to {@code to} arrives. */
     record Blocked(int from, int to) implements Restriction {}
 
+    /** Packets of more than {@code mtu} bytes vanish on their way. Unlike with {@link Blocked}, the kernel of a sending broker gets no error. */
+    record BlackHole(int from, int to, int mtu) implements Restriction {}
+
     /** Of what {@code from} sends to {@code to}, so many percent of the packets are lost. */
     record Lossy(int from, int to, int percent) implements Restriction {}
 

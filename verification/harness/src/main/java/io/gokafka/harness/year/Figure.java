@@ -7,7 +7,7 @@ public enum Figure {
     OPEN_FILES("open files", 20),
     /** Files and folders in the data directory. */
     FILES("files", 15),
-    /** The logs and snapshots of the metadata and of the internal topics. */
+    /** The logs and snapshots of the metadata and of the internal topics. The shared log has no files by topic, so all its live bytes count. */
     INTERNAL_LOGS("internal KiB", 64),
     /** The whole data directory. The journal has any size up to its limit. */
     DISK("disk KiB", 2048),

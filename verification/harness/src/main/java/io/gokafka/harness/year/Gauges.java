@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 /** Measures running brokers and their object store from outside. Needs Linux. For one thread. */
 public record Gauges(Layout layout, Path store) {
     private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
+    private static final Pattern SHARED_LOG_BYTES = Pattern.compile("(?m)^gokafka_storage_live_bytes (\\d+)");
     private static final Pattern READ_BYTES = Pattern.compile("rchar: (\\d+)");
 
     /** The KiB that a broker has read since its start. */
@@ -70,7 +71,9 @@ public record Gauges(Layout layout, Path store) {
                 Figure.FILES,
                 (long) files.size(),
                 Figure.INTERNAL_LOGS,
-                kib(files, name -> name.contains("__")),
+                node.disk().plugin().equals("file")
+                        ? kib(files, name -> name.contains("__"))
+                        : number(SHARED_LOG_BYTES, metrics) >> 10,
                 Figure.DISK,
                 kib(files, _ -> true),
                 Figure.METRIC_LINES,

@@ -1,6 +1,7 @@
 package io.gokafka.harness.net.proxy;
 
 import io.gokafka.harness.net.Restriction;
+import io.gokafka.harness.net.Restriction.BlackHole;
 import io.gokafka.harness.net.Restriction.Blocked;
 import io.gokafka.harness.net.Restriction.Lossy;
 import io.gokafka.harness.net.Restriction.Slow;
@@ -39,7 +40,8 @@ public final class Gates {
             switch (restriction) {
                 case Blocked cut -> nowBlocked.add(cut);
                 case Slow(int from, int kbit) -> nowSlow.merge(from, kbit, Math::min);
-                case Lossy lossy -> throw new IllegalArgumentException("a proxy cannot lose packets: " + lossy);
+                case Lossy _, BlackHole _ ->
+                    throw new IllegalArgumentException("a proxy cannot lose packets: " + restriction);
             }
         }
         lock.lock();
