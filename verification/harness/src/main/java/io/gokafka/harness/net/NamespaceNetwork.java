@@ -122,9 +122,9 @@ public final class NamespaceNetwork implements Network {
     private static int placeOf(Restriction restriction) {
         return switch (restriction) {
             case Blocked(int from, int to) -> from == Restriction.CLIENTS ? to : from;
-            case Lossy(int from, int to, _) -> from == Restriction.CLIENTS ? to : from;
-            case BlackHole(int from, int to, _) -> to == Restriction.CLIENTS ? from : to;
-            case Slow(int from, _) -> from;
+            case Lossy(int from, int to, int _) -> from == Restriction.CLIENTS ? to : from;
+            case BlackHole(int from, int to, int _) -> to == Restriction.CLIENTS ? from : to;
+            case Slow(int from, int _) -> from;
         };
     }
 
