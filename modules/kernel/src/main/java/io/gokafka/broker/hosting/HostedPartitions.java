@@ -29,6 +29,7 @@ public final class HostedPartitions implements LocalPartitions {
     private final Arrivals arrivals = new Arrivals();
     private final ChangedPartitions changedPartitions = new ChangedPartitions();
 
+    private final ChangePace pace = new ChangePace();
     private volatile boolean lookedAt;
 
     @Override
@@ -86,6 +87,11 @@ public final class HostedPartitions implements LocalPartitions {
     @Override
     public ReplicaReports reports() {
         return reports;
+    }
+
+    @Override
+    public ChangePace pace() {
+        return pace;
     }
 
     /** The partitions whose replicas have changed. */

@@ -22,4 +22,7 @@ public interface LocalPartitions {
 
     /** Which replicas do not take part, here and elsewhere. */
     ReplicaReports reports();
+
+    /** The pace of planned changes in the groups that this broker leads. */
+    ChangePace pace();
 }

@@ -12,6 +12,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
@@ -53,7 +54,7 @@ public final class PartitionHost implements AutoCloseable {
     private final ReplicaFaults faults;
     private final PartitionOpening opening;
     private final Agenda agenda = new Agenda();
-    private final VotersAlignment voters = new VotersAlignment(this::changed);
+    private final VotersAlignment voters;
     private final Map<PartitionKey, Map<String, String>> configured = new HashMap<>();
     private final PartitionJobs jobs;
     private final Releases releases;
@@ -90,6 +91,7 @@ public final class PartitionHost implements AutoCloseable {
         this.hosted = hosted;
         this.repairs = repairs;
         this.ties = new GroupTies(self, storage.list());
+        this.voters = new VotersAlignment(self, hosted.pace(), consensus::reachable, this::changed);
         this.successors = new Successors(self, leaders, this::changed);
         this.faults = new ReplicaFaults(self, metadata, ties, successors, repairs, freeSpace, hosted.absences());
         this.opening = new PartitionOpening(metadata, consensus, factory, hosted, this::stopped, agenda::touch);
@@ -231,7 +233,8 @@ public final class PartitionHost implements AutoCloseable {
             partition.replica().begun();
         }
         long term = partition.replica().role().term();
-        if (replicas.contains(self)) {
+        // A backup may still read a replica that was moved away.
+        if (replicas.contains(self) || (partition instanceof Partition log && log.isKeptByPin())) {
             releases.forget(key);
         } else if (metadata.isOfThisLife() && (GroupTies.areCut(partition.replica()) || releases.isReleased(key))) {
             boolean isCut = GroupTies.areCut(partition.replica());
@@ -265,7 +268,10 @@ public final class PartitionHost implements AutoCloseable {
             ClusterImage.Topic topic, PartitionKey key, Optional<HostedPartition> stopped, BooleanSupplier mayBeNew) {
         boolean isStored = ties.isStored(ClusterImage.logId(topic, key.partition()));
         faults.opening(key, isStored);
-        if (!isStored && stopped.isEmpty()) {
+        // No client waits for the new replicas of moves, so those replicas are created a few at a time.
+        if (!isStored
+                && stopped.isEmpty()
+                && !topic.placements().get(key.partition()).isMoving()) {
             creations.queued(key);
         }
         Runnable job = () -> {
@@ -399,6 +405,7 @@ public final class PartitionHost implements AutoCloseable {
     @Override
     public void close() {
         worker.close();
+        hosted.pace().close();
         releases.close();
         successors.close();
         jobs.close();

@@ -66,6 +66,7 @@ final class PartitionOpening {
             if (metadata.image().leaders().containsKey(key)) {
                 replica.begun();
             }
+            replica.keepLeadWhile(hosted.pace()::isPaused);
             hosted.add(key, partition);
             replica.addListener(hosted.changedPartitions().listenerFor(key));
             replica.addFaultListener(fault -> onFault.accept(key, fault));

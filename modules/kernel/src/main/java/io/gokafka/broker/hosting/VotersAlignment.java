@@ -2,56 +2,152 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.broker.hosting.ChangePace.Kind;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.OutOfService;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Changes the voters of the groups that this broker leads to those in the metadata. A group changes one voter at a time. A failed change is tried
- * again in the next pass.
+ * Changes the voters of the groups that this broker leads to those in the metadata, at the broker's {@link ChangePace}. A group changes one voter at
+ * a time. A failed change is tried again in the next pass.
  *
- * <p>For the worker of the {@link PartitionHost}.
+ * <p>Threading: the worker of the {@link PartitionHost} calls {@link #align}. Changes begin on the pace's threads, under the same lock.
  */
 final class VotersAlignment {
     private static final System.Logger LOG = System.getLogger(VotersAlignment.class.getName());
 
-    /** The voters that groups have been asked to change to. */
-    private final Map<PartitionKey, List<BrokerId>> changing = new ConcurrentHashMap<>();
+    /** A successor that is further behind would hold up the writes while it catches up. */
+    private static final int MAX_LAG_ENTRIES = 256;
 
+    /** A queued or running change. */
+    private static final class Change {
+        final Replica replica;
+        final List<BrokerId> wanted;
+        boolean hasBegun;
+
+        Change(Replica replica, List<BrokerId> wanted) {
+            this.replica = replica;
+            this.wanted = wanted;
+        }
+    }
+
+    private final Map<PartitionKey, Change> changes = new ConcurrentHashMap<>();
+    private final BrokerId self;
+    private final ChangePace pace;
+    private final Supplier<Set<BrokerId>> reachable;
     private final Consumer<PartitionKey> onChanged;
 
     /** @param onChanged is told, on any thread, of a group whose voters were changed */
-    VotersAlignment(Consumer<PartitionKey> onChanged) {
+    VotersAlignment(
+            BrokerId self, ChangePace pace, Supplier<Set<BrokerId>> reachable, Consumer<PartitionKey> onChanged) {
+        this.self = self;
+        this.pace = pace;
+        this.reachable = reachable;
         this.onChanged = onChanged;
     }
 
-    /** Starts a change of voters if needed. Returns whether no check is needed until this broker becomes leader or the wanted voters change. */
-    boolean align(PartitionKey key, Replica replica, List<BrokerId> replicas, OutOfService outOfService) {
-        List<BrokerId> asked = changing.get(key);
+    /** Queues a change of voters if needed. Returns whether no check is needed until this broker becomes leader or the wanted voters change. */
+    synchronized boolean align(PartitionKey key, Replica replica, List<BrokerId> replicas, OutOfService outOfService) {
+        Change earlier = changes.get(key);
         if (!replica.isLeader()) {
+            if (earlier != null && !earlier.hasBegun) {
+                changes.remove(key);
+            }
             return true;
         }
         List<BrokerId> wanted = wanted(replica, replicas, outOfService);
-        if (asked == null ? isAligned(replica, wanted) : asked.equals(wanted)) {
-            return asked == null;
+        if (earlier != null && earlier.replica.equals(replica) && earlier.wanted.equals(wanted)) {
+            return false;
         }
-        changing.put(key, wanted);
-        CompletableFuture<Void> change = replica.changeVoters(wanted);
-        var _ = change.whenComplete((done, fault) -> {
-            changing.remove(key, wanted);
+        Change change = new Change(replica, wanted);
+        if (earlier != null && earlier.hasBegun) {
+            // The group must not go on towards voters that nobody wants.
+            changes.put(key, change);
+            var _ = track(key, change, replica.changeVoters(withSelf(wanted)));
+            return false;
+        }
+        List<BrokerId> present = votersOf(change);
+        if (present.equals(wanted)) {
+            changes.remove(key);
+            return true;
+        }
+        changes.put(key, change);
+        var _ = pace.submit(kind(present, outOfService), () -> begin(key, change));
+        return false;
+    }
+
+    private Kind kind(List<BrokerId> present, OutOfService outOfService) {
+        if (!outOfService.leaderFirst(present).equals(present)) {
+            return Kind.HANDOVER;
+        }
+        return reachable.get().containsAll(present) ? Kind.MOVE : Kind.REPAIR;
+    }
+
+    /** Returns what the change's slot waits for. A change that waits for an unreachable broker needs no slot. */
+    private synchronized CompletableFuture<Void> begin(PartitionKey key, Change change) {
+        if (!change.equals(changes.get(key))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<BrokerId> present = votersOf(change);
+        List<BrokerId> next = withSelf(change.wanted);
+        if (present.equals(next) && !change.wanted.contains(self)) {
+            return track(key, change, leave(key, change));
+        }
+        CompletableFuture<Void> outcome = track(key, change, change.replica.changeVoters(next));
+        boolean canEnd = next.stream()
+                .allMatch(voter -> present.contains(voter) || reachable.get().contains(voter));
+        return canEnd ? outcome : CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<Void> track(PartitionKey key, Change change, CompletableFuture<Void> outcome) {
+        change.hasBegun = true;
+        return outcome.whenComplete((_, fault) -> {
+            changes.remove(key, change);
             if (fault != null) {
-                LOG.log(Level.DEBUG, "voters of {0} not changed yet: {1}", replica.id(), fault);
+                LOG.log(Level.DEBUG, "voters of {0} not changed yet: {1}", change.replica.id(), fault);
             } else {
                 onChanged.accept(key);
             }
         });
-        return false;
+    }
+
+    /** A leader that removed itself would leave the group without a leader. So the leader hands over, and its successor removes this voter. */
+    private CompletableFuture<Void> leave(PartitionKey key, Change change) {
+        Replica replica = change.replica;
+        return replica.status()
+                .flatMap(status -> change.wanted.stream()
+                        .filter(voter -> reachable.get().contains(voter)
+                                && replica.hasFreeSpace(voter)
+                                && keepsUp(status, voter))
+                        .findFirst())
+                .map(successor ->
+                        replica.transferLeadership(successor).exceptionallyCompose(_ -> removeSelf(key, change)))
+                .orElseGet(() -> removeSelf(key, change));
+    }
+
+    /** Without a successor that takes over, the move still ends. */
+    private synchronized CompletableFuture<Void> removeSelf(PartitionKey key, Change change) {
+        return change.equals(changes.get(key))
+                ? change.replica.changeVoters(change.wanted)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private static boolean keepsUp(GroupStatus status, BrokerId voter) {
+        long match = status.matchIndex().getOrDefault(voter, 0L);
+        return match > 0 && status.commitIndex() - match <= MAX_LAG_ENTRIES;
+    }
+
+    private List<BrokerId> withSelf(List<BrokerId> voters) {
+        return Stream.concat(voters.stream(), Stream.of(self)).distinct().toList();
     }
 
     /** A move changes the order of the voters only when a new replica has caught up. A drain cannot wait for that, so its order comes first. */
@@ -66,7 +162,7 @@ final class VotersAlignment {
                 : reordered;
     }
 
-    private static boolean isAligned(Replica replica, List<BrokerId> wanted) {
-        return replica.status().map(GroupStatus::voters).map(wanted::equals).orElse(true);
+    private static List<BrokerId> votersOf(Change change) {
+        return change.replica.status().map(GroupStatus::voters).orElse(change.wanted);
     }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a leader's log as it was at one moment, so that a feature can read that moment. Only this replica is pinned, and only in memory. Deleted
- * records stay on the disk, unless the disk runs short. Compaction goes no further than it was allowed to go before the pin.
+ * records and a replica that is moved away stay on the disk, unless the disk runs short. Compaction goes no further than it was
+ * allowed to go before the pin.
  *
  * <p>Lifecycle: {@link Partition#pin}, {@link #proveLeadership}, {@link #note}, {@link #proveLeadership}, {@link #read}, {@link #close}. Failure: a
  * {@link RequestException} with {@code NO_LEADER} says that a new pin is needed. Threading: safe for use by several threads.
@@ -77,8 +78,13 @@ public final class LogPin implements AutoCloseable {
         return LeadershipProof.of(replica).thenRun(this::requireLeadership);
     }
 
+    /** Whether no other leader is known since the pin. A change of voters fails a running proof, which may then be repeated. */
+    public boolean isStillLed() {
+        return replica.hasLedSince(term);
+    }
+
     private void requireLeadership() {
-        if (!replica.leadsIn(term)) {
+        if (!isStillLed()) {
             throw lost("its leader has changed");
         }
     }

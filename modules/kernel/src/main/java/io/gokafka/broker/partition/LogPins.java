@@ -30,6 +30,11 @@ final class LogPins {
         return kept < logStart && freeSpace.leavesReserve(MIN_FREE_BYTES) ? kept : logStart;
     }
 
+    /** Whether the whole log must stay. */
+    boolean keepLog() {
+        return !pins.isEmpty() && freeSpace.leavesReserve(MIN_FREE_BYTES);
+    }
+
     /** Asked for each batch of a compaction. */
     boolean allowCompactionTo(CompactionMark mark) {
         return pins.isEmpty() || pins.stream().allMatch(pin -> pin.allowsCompactionTo(mark));

@@ -166,6 +166,11 @@ public final class Partition implements HostedPartition, TopicLog {
         return pin;
     }
 
+    /** Whether a {@link LogPin} needs this replica, even if the partition's group does not. */
+    public boolean isKeptByPin() {
+        return pins.keepLog() && replica.takesPart();
+    }
+
     @Override
     public long tombstonesBelow() {
         return tracker.compactionMark().tombstonesBelow();

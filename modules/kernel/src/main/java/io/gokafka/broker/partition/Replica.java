@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class Replica implements ReplicaAccess, ReplicaListener, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Replica.class.getName());
 
+    /** The latest consecutive terms that this replica has led. */
+    private record LedTerms(long first, long last) {}
+
     private final LogId id;
     private final ReplicaStore store;
     private final FreeSpace freeSpace;
@@ -51,6 +54,8 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     private final HighWatermark highWatermark = new HighWatermark();
     private final List<List<BrokerId>> wantedVoters = new CopyOnWriteArrayList<>();
     private volatile Set<BrokerId> unfitLeaders = Set.of();
+    private volatile BooleanSupplier keepsLead = () -> false;
+    private volatile LedTerms led = new LedTerms(-1, -1);
     private volatile boolean begun;
     private volatile boolean isClosed;
     private final ProducerWaits waits = new ProducerWaits();
@@ -163,6 +168,11 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     /** Whether this replica leads in a term. */
     boolean leadsIn(long term) {
         return isLeader() && role.term() == term;
+    }
+
+    /** Whether this replica leads, and has led each term from a term on. A change of voters begins a new term under the same leader. */
+    boolean hasLedSince(long term) {
+        return isLeader() && led.first() <= term;
     }
 
     @Override
@@ -298,8 +308,18 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         unfitLeaders = brokers;
     }
 
+    /** While a condition holds, leadership does not return to the preferred leader by itself. */
+    public void keepLeadWhile(BooleanSupplier condition) {
+        keepsLead = condition;
+    }
+
     @Override
     public boolean isFitToLead(BrokerId voter) {
+        return hasFreeSpace(voter) && !keepsLead.getAsBoolean();
+    }
+
+    /** Whether the disk of a voter is not known to be full. */
+    public boolean hasFreeSpace(BrokerId voter) {
         return !unfitLeaders.contains(voter);
     }
 
@@ -315,7 +335,7 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         }
         List<BrokerId> voters = voters();
         return voters.stream()
-                        .filter(this::isFitToLead)
+                        .filter(this::hasFreeSpace)
                         .filter(reachable.get()::contains)
                         .count()
                 <= voters.size() / 2;
@@ -359,6 +379,10 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
 
     @Override
     public void onRole(Role newRole) {
+        LedTerms before = led;
+        if (newRole instanceof Role.Leader) { // before the role, for hasLedSince
+            led = new LedTerms(newRole.term() <= before.last() + 1 ? before.first() : newRole.term(), newRole.term());
+        }
         role = newRole;
         LOG.log(Level.DEBUG, "{0} is now {1}", id, newRole);
         listeners.forEach(l -> l.onRole(newRole));

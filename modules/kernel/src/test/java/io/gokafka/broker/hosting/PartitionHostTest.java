@@ -17,12 +17,15 @@ import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.partition.LogPin;
+import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +76,56 @@ final class PartitionHostTest extends HostFixture {
 
         Await.until(
                 "the other voter is preferred", () -> group.status().voters().equals(List.of(OTHER, BrokerWorld.SELF)));
+    }
+
+    private FakeGroup ledWithOther() {
+        createReplicated("orders");
+        Await.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
+        FakeGroup group = world.group("orders", 0);
+        Await.until("this broker is preferred", () -> group.status().voters().equals(List.of(BrokerWorld.SELF, OTHER)));
+        group.matched(OTHER, group.status().commitIndex());
+        return group;
+    }
+
+    @Test
+    void aLeaderThatIsMovedAwayHandsOverWhileItStillVotes() {
+        FakeGroup group = ledWithOther();
+        moveToOther("orders");
+        Await.until(
+                "the other broker leads", () -> group.status().role().leader().equals(Optional.of(OTHER)));
+        assertEquals(List.of(OTHER, BrokerWorld.SELF), group.status().voters());
+    }
+
+    @Test
+    void aPauseKeepsTheVotersAndTheLeader() throws InterruptedException {
+        FakeGroup group = ledWithOther();
+        world.hosted.pace().pause(Duration.ofHours(1));
+        moveToOther("orders");
+        world.createTopic("payments", 1, 2); // looked at after "orders"
+        assertEquals(List.of(BrokerWorld.SELF, OTHER), group.status().voters());
+        assertFalse(group.listener().isFitToLead(OTHER));
+
+        world.hosted.pace().resume();
+
+        assertTrue(group.listener().isFitToLead(OTHER));
+        Await.until("the move goes on", () -> !group.status().isLeader());
+    }
+
+    @Test
+    void aReplicaThatIsMovedAwayStaysWhileItIsPinned() {
+        createReplicated("orders");
+        world.produce("orders", 0, plain("kept"));
+        try (LogPin pin = ((Partition) world.hosted.find("orders", 0).orElseThrow()).pin()) {
+            var _ = pin.note();
+            world.group("orders", 0).learn(OTHER);
+            moveToOther("orders");
+            world.createTopic("payments", 1, 2); // looked at after "orders"
+            assertTrue(world.hosted.find("orders", 0).isPresent());
+            assertEquals(1, pin.read(0, 1, _ -> {}).end());
+        }
+        world.host().wake();
+        Await.until(
+                "the replica is let go", () -> world.hosted.find("orders", 0).isEmpty());
     }
 
     private List<String> uncheckedNames() {

@@ -2,15 +2,19 @@ package io.gokafka.broker.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,19 @@ final class LogPinTest {
         }
         assertEquals(List.of(0L, 1L, 2L), offsets);
         Await.until("the deleted records leave the disk", () -> storedStart() > 0);
+    }
+
+    @Test
+    void aPinOutlastsAChangeOfVotersButNotAnotherLeader() {
+        try (LogPin pin = world.partition().pin()) {
+            world.group().endChangeOfVoters();
+            assertEquals(3, pin.note().end());
+            Await.result(pin.proveLeadership());
+
+            world.group().follow(Optional.of(new BrokerId("other")));
+            world.group().lead();
+            assertInstanceOf(RequestException.class, Await.failure(pin.proveLeadership()));
+        }
     }
 
     @Test
