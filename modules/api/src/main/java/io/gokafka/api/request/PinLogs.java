@@ -8,7 +8,7 @@ import java.util.UUID;
  *
  * @param attempt names the pins
  * @param step what the broker does in the logs
- * @param logs the logs to pin; empty for the other steps
+ * @param logs the logs to pin; empty for the other steps. A pin of no logs pauses the broker's moves and handovers until its release
  */
 public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Request<PinLogs.Result> {
     public PinLogs {

@@ -34,8 +34,10 @@ final class BackupRun {
     /** A backup fails when its attempts have uploaded nothing for this time. */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
-    /** After this time without an upload, a backup leaves out what has no leader. An election takes much less. */
-    private static final Duration WHOLE_TIMEOUT = Duration.ofSeconds(15);
+    /** For how long an attempt waits for the handovers that are under way, and for the news of their new leaders. */
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration SETTLE_PAUSE = Duration.ofMillis(200);
 
     /** A backup whose uploads never catch up fails too. */
     private static final int MAX_ATTEMPTS = 50;
@@ -43,6 +45,10 @@ final class BackupRun {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
 
+    /** A cut, and the taker that has its pins. */
+    private record Pinned(CutTaker taker, Cut cut) {}
+
+    private final Outages outages = new Outages(System::nanoTime);
     private final BackupParts parts;
     private final ClusterCaller cluster;
     private final Archive archive;
@@ -82,8 +88,8 @@ final class BackupRun {
             long before = uploads.stored().uploadedBytes();
             try {
                 boolean mayBePartial =
-                        uploads.terms().hasLists() && System.nanoTime() - movedAt > WHOLE_TIMEOUT.toNanos();
-                return attempt(new Scope(isExcluded, predecessor, mayBePartial));
+                        uploads.terms().hasLists() && System.nanoTime() - movedAt > Outages.LEAVE_OUT_AFTER.toNanos();
+                return attempt(mayBePartial);
             } catch (RequestException | ObjectStoreException e) {
                 problem = Problem.of(e, cluster.kernel().failures());
                 movedAt = attempts == 1 || uploads.stored().uploadedBytes() > before ? System.nanoTime() : movedAt;
@@ -97,12 +103,45 @@ final class BackupRun {
         }
     }
 
-    private Point attempt(Scope scope) throws InterruptedException {
-        CutTaker taker = new CutTaker(parts, scope);
-        Cut cut;
+    private Pinned pinWhileMovesPause(boolean mayBePartial) throws InterruptedException {
+        MovePause pause = MovePause.begin(cluster);
+        long began = System.nanoTime();
+        try {
+            while (true) {
+                try {
+                    return pin(new Scope(isExcluded, predecessor, mayBePartial));
+                } catch (RequestException e) {
+                    boolean maySettle = ClusterCaller.NOT_DONE.contains(e.code())
+                            && !outages.awaitsFailover()
+                            && parts.leadsIn(term);
+                    if (!maySettle || System.nanoTime() - began > SETTLE_TIMEOUT.toNanos()) {
+                        throw e;
+                    }
+                }
+                Thread.sleep(SETTLE_PAUSE);
+            }
+        } finally {
+            pause.end();
+        }
+    }
+
+    private Pinned pin(Scope scope) throws InterruptedException {
+        CutTaker taker = new CutTaker(parts, scope, outages);
+        try {
+            return new Pinned(taker, taker.take(uploads.stored()));
+        } catch (RuntimeException e) {
+            taker.release();
+            throw e;
+        }
+    }
+
+    private Point attempt(boolean mayBePartial) throws InterruptedException {
+        Pinned pinned = pinWhileMovesPause(mayBePartial);
+        CutTaker taker = pinned.taker();
+        Scope scope = taker.scope();
+        Cut cut = pinned.cut();
         Map<String, Map<String, byte[]>> states;
         try {
-            cut = taker.take(uploads.stored());
             states = states(cut, scope);
             problem = Problem.NONE;
             uploads.upload(cut.logs(), new LogLeaders.OfCluster(parts, taker.attempt(), term));
@@ -161,7 +200,9 @@ final class BackupRun {
         Map<String, Map<String, byte[]>> states = new TreeMap<>(cut.positions());
         for (PortableState<?> state : parts.states().all()) {
             try {
-                states.putIfAbsent(state.kind(), export(state));
+                states.putIfAbsent(
+                        state.kind(),
+                        ClusterCaller.retry(SETTLE_TIMEOUT, SETTLE_PAUSE, ClusterCaller.NOT_DONE, _ -> export(state)));
             } catch (RequestException e) {
                 scope.leaveOut("", "the " + state.kind() + " are left out", e);
             }

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportPartition;
 import io.gokafka.api.request.HoldCommits;
@@ -20,8 +21,10 @@ import io.gokafka.broker.transfer.StateLayout;
 import io.gokafka.broker.transfer.StateParts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,10 +54,13 @@ final class CutTaker {
     private final BackupParts parts;
     private final ClusterCaller cluster;
     private final Scope scope;
+    private final Outages outages;
+    private final Map<TopicPartition, BrokerId> leaders = new HashMap<>();
     private final UUID attempt = UUID.randomUUID();
     private final Set<BrokerId> pinning = new TreeSet<>();
 
-    CutTaker(BackupParts parts, Scope scope) {
+    CutTaker(BackupParts parts, Scope scope, Outages outages) {
+        this.outages = outages;
         this.scope = scope;
         this.parts = parts;
         this.cluster = parts.cluster();
@@ -65,10 +71,15 @@ final class CutTaker {
         return attempt;
     }
 
+    Scope scope() {
+        return scope;
+    }
+
     /** Leaves the logs pinned, also after a failure. */
     Cut take(StoredLogs stored) throws InterruptedException {
         ClusterImage before = cluster.confirmedImage();
         long index = cluster.kernel().metadata().latest().index();
+        findLeaders(before);
         List<Source> coordinators = sources(before, TopicNames.TRANSACTION_STATE, "");
         List<Source> groups = groupSources(before);
         pin(before, stored);
@@ -152,23 +163,53 @@ final class CutTaker {
         }
     }
 
-    private BrokerId leaderOf(String topic, int partition) {
+    /** Fails while a partition without a leader is worth waiting for. */
+    private void findLeaders(ClusterImage image) {
         ClusterDirectory directory = cluster.kernel().directory();
-        return directory
-                .leader(topic, partition)
-                .filter(directory::isReachable)
-                .orElseThrow(() -> new RequestException(
-                        ErrorCode.NO_LEADER, "partition " + topic + "-" + partition + " has no leader"));
+        List<TopicPartition> leaderless = new ArrayList<>();
+        for (ClusterImage.Topic topic : neededTopics(image)) {
+            for (int number = 0; number < topic.partitionCount(); number++) {
+                TopicPartition partition = new TopicPartition(topic.name(), number);
+                directory
+                        .leader(topic.name(), number)
+                        .filter(directory::isReachable)
+                        .ifPresentOrElse(leader -> leaders.put(partition, leader), () -> leaderless.add(partition));
+            }
+        }
+        outages.observe(leaderless);
+        if (!outages.awaited().isEmpty()) {
+            throw noLeader(outages.awaited().getFirst());
+        }
+    }
+
+    private List<ClusterImage.Topic> neededTopics(ClusterImage image) {
+        List<ClusterImage.Topic> topics = new ArrayList<>(scope.wanted(image));
+        image.topic(TopicNames.TRANSACTION_STATE).ifPresent(topics::add);
+        for (PortableState<?> state : parts.states().all()) {
+            if (state.layout() instanceof StateLayout.Positions(String topic)) {
+                image.topic(topic).ifPresent(topics::add);
+            }
+        }
+        return topics;
+    }
+
+    private BrokerId leaderOf(String topic, int number) {
+        TopicPartition partition = new TopicPartition(topic, number);
+        return Optional.ofNullable(leaders.get(partition)).orElseThrow(() -> noLeader(partition));
+    }
+
+    private static RequestException noLeader(TopicPartition partition) {
+        return new RequestException(ErrorCode.NO_LEADER, "partition " + partition + " has no leader");
     }
 
     private void pin(ClusterImage image, StoredLogs stored) throws InterruptedException {
         Map<BrokerId, List<PinLogs.Log>> byLeader = new TreeMap<>();
         for (ClusterImage.Topic topic : scope.wanted(image)) {
-            List<BrokerId> leaders = leadersOf(topic);
-            for (int number = 0; number < leaders.size(); number++) {
+            List<BrokerId> ofTopic = leadersOf(topic);
+            for (int number = 0; number < ofTopic.size(); number++) {
                 List<LogObject> objects =
                         stored.of(new PartitionKey(topic.id(), number)).own();
-                byLeader.computeIfAbsent(leaders.get(number), _ -> new ArrayList<>())
+                byLeader.computeIfAbsent(ofTopic.get(number), _ -> new ArrayList<>())
                         .add(
                                 objects.isEmpty()
                                         ? new PinLogs.Log(topic.id(), number, 0, 0)

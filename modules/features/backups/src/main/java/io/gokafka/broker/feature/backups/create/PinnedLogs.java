@@ -40,6 +40,12 @@ public final class PinnedLogs {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TIERING_WAIT = Duration.ofSeconds(10);
 
+    /** Moves go on by themselves after this time. */
+    private static final Duration MAX_PAUSE = TIERING_WAIT.plusSeconds(5);
+
+    /** A change of voters takes much less. */
+    private static final Duration NEW_TERM_WAIT = Duration.ofSeconds(2);
+
     /** Pins end by themselves when the backup's broker has been silent for this time. */
     private static final Duration LEASE = StoreChecks.STORE_TIMEOUT.plusMinutes(1);
 
@@ -58,6 +64,7 @@ public final class PinnedLogs {
     private final ClusterCaller cluster;
     private final Archives archives;
     private final AtomicReference<@Nullable Attempt> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable UUID> pausedFor = new AtomicReference<>();
 
     /** Pins nothing. */
     public PinnedLogs(ClusterCaller cluster, Archives archives) {
@@ -68,12 +75,24 @@ public final class PinnedLogs {
     /** See {@link PinLogs}. */
     public PinLogs.Result step(PinLogs request) throws InterruptedException {
         switch (request.step()) {
-            case PIN -> pin(request);
+            case PIN -> {
+                if (request.logs().isEmpty()) {
+                    pausedFor.set(request.attempt());
+                    cluster.kernel().hosted().pace().pause(MAX_PAUSE);
+                } else {
+                    pin(request);
+                }
+            }
             case NOTE -> {
                 return note(attempt(request.attempt()));
             }
             case CONFIRM -> proveLeadership(attempt(request.attempt()));
-            case RELEASE -> releaseIf(attempt -> attempt.id.equals(request.attempt()));
+            case RELEASE -> {
+                releaseIf(attempt -> attempt.id.equals(request.attempt()));
+                if (request.attempt().equals(pausedFor.get())) {
+                    cluster.kernel().hosted().pace().resume();
+                }
+            }
         }
         return new PinLogs.Result(List.of());
     }
@@ -115,7 +134,7 @@ public final class PinnedLogs {
 
     private TopicLog led(PartitionKey key) {
         if (cluster.kernel().hosted().find(key).orElse(null) instanceof TopicLog partition
-                && partition.replica().isLeaderReady()) {
+                && partition.replica().isLeader()) {
             return partition;
         }
         String topic = cluster.image()
@@ -125,13 +144,27 @@ public final class PinnedLogs {
                 ErrorCode.NO_LEADER, "the leader of partition " + topic + "-" + key.partition() + " is not ready");
     }
 
+    /** Repeats only the proofs that a change of voters has failed. Among many moves, all proofs would never succeed at once. */
     private void proveLeadership(Attempt attempt) throws InterruptedException {
-        var _ = cluster.await(
-                CompletableFuture.allOf(attempt.pins.values().stream()
-                                .map(LogPin::proveLeadership)
-                                .toArray(CompletableFuture<?>[]::new))
-                        .thenApply(_ -> true),
-                PROOF_TIMEOUT);
+        Map<LogPin, CompletableFuture<Void>> proofs = new LinkedHashMap<>();
+        attempt.pins.values().forEach(pin -> proofs.put(pin, pin.proveLeadership()));
+        long began = System.nanoTime();
+        while (true) {
+            try {
+                var _ = cluster.await(
+                        CompletableFuture.allOf(proofs.values().toArray(CompletableFuture<?>[]::new))
+                                .thenApply(_ -> true),
+                        PROOF_TIMEOUT);
+                return;
+            } catch (RequestException e) {
+                if (System.nanoTime() - began > NEW_TERM_WAIT.toNanos()
+                        || !proofs.keySet().stream().allMatch(LogPin::isStillLed)) {
+                    throw e;
+                }
+            }
+            Thread.sleep(NEW_TERM_WAIT.dividedBy(100));
+            proofs.replaceAll((pin, proof) -> proof.isCompletedExceptionally() ? pin.proveLeadership() : proof);
+        }
     }
 
     private static PinLogs.Result note(Attempt attempt) {
