@@ -69,6 +69,11 @@ final class ProducerBudget {
         return table.get(batch.producerId()).isPresent() || (mayUseReserve && producers.get() < max + max / 4);
     }
 
+    /** How many {@link ExpiredProducers} a table may keep: an even share of a quarter of the limit. */
+    synchronized int expiredPerTable() {
+        return (int) Math.min(ExpiredProducers.MAX, max / 4 / Math.max(1, tables.size()));
+    }
+
     boolean isHalfFull() {
         return producers.get() >= max / 2;
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ final class ProducerTable {
 
     /** Ordered by the last batch: the producer that has been silent longest comes first. */
     private LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>();
+
+    /** Has no producer of {@link #producers}. */
+    private final ExpiredProducers expired = new ExpiredProducers();
 
     private final TransactionTable transactions;
 
@@ -86,6 +90,9 @@ final class ProducerTable {
             return;
         }
         ProducerEntry before = producers.remove(batch.producerId());
+        if (before == null) {
+            expired.remove(batch.producerId());
+        }
         producers.put(batch.producerId(), after(before, batch, now));
         sizeChanged();
         if (producers.size() > MAX_PRODUCERS) {
@@ -104,6 +111,7 @@ final class ProducerTable {
 
     synchronized void forget(long producerId) {
         producers.remove(producerId);
+        expired.remove(producerId);
         sizeChanged();
     }
 
@@ -112,14 +120,24 @@ final class ProducerTable {
         producers.replaceAll((_, producer) -> producer.seenBy(now));
     }
 
-    /** Forgets the producers that were last seen before a time. */
+    /** Forgets the producers that were last seen before a time, except for the last batch of each. */
     synchronized void forgetSilentSince(long time) {
-        forget(producer -> producer.lastSeen() < time, Integer.MAX_VALUE, 0);
+        forget(producer -> producer.lastSeen() < time, Integer.MAX_VALUE, 0, expired::add);
+    }
+
+    /** Keeps the last batches of at most so many expired producers. */
+    synchronized void limitExpired(int size) {
+        expired.shrinkTo(size);
+    }
+
+    /** Whether a batch directly follows the last batch of a producer that has expired. */
+    synchronized boolean continuesExpired(RecordBatch batch) {
+        return expired.isContinuedBy(batch);
     }
 
     /** Forgets the longest silent producers beyond a number. A tenth of that number is kept for producers that have written repeatedly. */
     synchronized void shrinkTo(int size) {
-        forget(_ -> true, producers.size() - size, size / 10);
+        forget(_ -> true, producers.size() - size, size / 10, (_, _) -> {});
     }
 
     /**
@@ -135,7 +153,8 @@ final class ProducerTable {
                     producer -> producer.lastTimestamp() < before
                             && producer.recent().size() < ProducerEntry.KEPT,
                     producers.size() - ProducerBudget.FEW_PRODUCERS,
-                    0);
+                    0,
+                    (_, _) -> {});
         }
     }
 
@@ -144,7 +163,8 @@ final class ProducerTable {
      *
      * @param spared so many producers are passed over when they have written repeatedly
      */
-    private void forget(Predicate<ProducerEntry> isDue, int atMost, int spared) {
+    private void forget(
+            Predicate<ProducerEntry> isDue, int atMost, int spared, BiConsumer<Long, ProducerEntry> onForgotten) {
         int toSpare = spared;
         Iterator<Map.Entry<Long, ProducerEntry>> oldest = producers.entrySet().iterator();
         int left = atMost;
@@ -156,6 +176,7 @@ final class ProducerTable {
             if (toSpare > 0 && producer.getValue().recent().size() > 1) {
                 toSpare--;
             } else if (transactions.open(producer.getKey()).isEmpty()) {
+                onForgotten.accept(producer.getKey(), producer.getValue());
                 oldest.remove();
                 left--;
             }
@@ -173,6 +194,7 @@ final class ProducerTable {
 
     synchronized void clear() {
         producers.clear();
+        expired.shrinkTo(0);
         sizeChanged();
     }
 
@@ -196,8 +218,10 @@ final class ProducerTable {
     /** @param withEnds whether the ends of transactions are written too */
     synchronized void write(DataOutputStream out, boolean withEnds) throws IOException {
         out.writeBoolean(false); // unused: formerly, whether producers were forgotten
-        out.writeInt(producers.size());
-        for (Map.Entry<Long, ProducerEntry> producer : producers.entrySet()) {
+        List<Map.Entry<Long, ProducerEntry>> all = new ArrayList<>(expired.entries());
+        all.addAll(producers.entrySet());
+        out.writeInt(all.size());
+        for (Map.Entry<Long, ProducerEntry> producer : all) {
             out.writeLong(producer.getKey());
             out.writeLong(producer.getValue().lastSeen());
             write(out, producer.getValue());
@@ -216,7 +240,12 @@ final class ProducerTable {
         for (int i = 0; i < count; i++) {
             long id = in.readLong();
             ProducerEntry producer = read(in, in.readLong());
-            producers.put(id, withEnds ? producer.with(new End(in.readLong(), in.readInt())) : producer);
+            ProducerEntry whole = withEnds ? producer.with(new End(in.readLong(), in.readInt())) : producer;
+            if (whole.lastSeen() == ExpiredProducers.LAST_SEEN) {
+                expired.add(id, whole);
+            } else {
+                producers.put(id, whole);
+            }
         }
     }
 

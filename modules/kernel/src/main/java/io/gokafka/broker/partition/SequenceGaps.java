@@ -85,6 +85,9 @@ final class SequenceGaps {
      * forgotten the producer or the topic was created anew.
      */
     Optional<Proposal> ofUnknownProducer(Submission submission, long term) {
+        if (tracker.producers().continuesExpired(submission.batch())) {
+            return Optional.empty();
+        }
         return refusal(submission, 0, term, true);
     }
 

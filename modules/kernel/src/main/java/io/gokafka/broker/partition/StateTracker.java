@@ -294,6 +294,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
             producers().seenBy(Math.max(now, clock.millis()));
         }
         producers().forgetSilentSince(now - silence.toMillis());
+        producers().limitExpired(budget.producers().expiredPerTable());
         countTables();
         if (schedule.isOutdatedBy(state.producers())) {
             saveSoon();

@@ -146,8 +146,8 @@ final class PartitionWriterTest {
         world.produced(by(7, 0, "a"));
         world.advance(Duration.ofDays(2));
         world.partition().maintain();
-        insist(by(7, 1, "b"));
-        assertEquals(1, world.produced(by(7, 1, "b")));
+        insist(by(7, 3, "b"));
+        assertEquals(1, world.produced(by(7, 3, "b")));
         assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE, world.refusal(by(7, 7, "c")));
     }
 

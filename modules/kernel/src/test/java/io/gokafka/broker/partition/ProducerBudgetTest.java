@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The partitions of a broker that has room for 800 producers. */
@@ -64,6 +65,20 @@ final class ProducerBudgetTest {
         running.forgetSilent(NOW + 2 * DAY, Duration.ofDays(1));
         Await.until("a snapshot is stored", () -> store.snapshots().load().isPresent());
         assertEquals(0, replay(store).producers().size());
+    }
+
+    @Test
+    void thePartitionsShareTheRoomForExpiredProducers() {
+        StateTracker tracker = replay(logOf(200, _ -> NOW));
+        var _ = replay(logOf(1, _ -> NOW));
+        tracker.forgetSilent(NOW + 2 * DAY, Duration.ofDays(1));
+
+        assertEquals(
+                LongStream.range(100, 200).boxed().toList(),
+                LongStream.range(0, 200)
+                        .filter(id -> tracker.producers().continuesExpired(TestBatches.by(id, 1, "next")))
+                        .boxed()
+                        .toList());
     }
 
     @Test

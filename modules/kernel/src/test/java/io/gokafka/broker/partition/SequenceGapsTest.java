@@ -181,6 +181,36 @@ final class SequenceGapsTest {
         assertEquals(1, Await.result(sendInTransaction(5, PartitionWorld.LONG)).baseOffset());
     }
 
+    @Test
+    void anExpiredProducerGoesOnAtOnceAlsoAfterARestartAndAnElection() {
+        world.produced(by(7, 0, "a"));
+        world.produced(by(8, 0, "x"));
+        expireProducers();
+        assertEquals(2, world.produced(by(7, 1, "b")));
+
+        world.restart();
+        world.group().lead();
+        assertEquals(3, world.produced(by(8, 1, "y")));
+        assertEquals(3, world.produced(by(8, 1, "y")), "a retry is no new batch");
+    }
+
+    @Test
+    void noBatchOfAnExpiredProducerOvertakesOneThatWentToAnotherBroker() {
+        world.produced(by(7, 0, "a"));
+        expireProducers();
+
+        assertEquals(ErrorCode.OVERLOADED, world.refusal(by(7, 1, 1, "of the next epoch")));
+        assertEquals(ErrorCode.OVERLOADED, world.refusal(by(7, 2, "c")));
+        world.produced(by(7, 1, "b"));
+        world.produced(by(7, 2, "c"));
+        assertEquals(List.of("a", "b", "c"), world.values());
+    }
+
+    private void expireProducers() {
+        world.advance(Duration.ofDays(3));
+        world.partition().maintain();
+    }
+
     private void retryUntilDecided(RecordBatch batch) {
         for (int i = 1; i < SequenceGaps.ATTEMPTS; i++) {
             assertEquals(ErrorCode.OVERLOADED, world.postponement(batch));
