@@ -1,6 +1,7 @@
 package io.gokafka.api.transport;
 
 import io.gokafka.api.HostPort;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -65,6 +66,19 @@ public interface Transport extends AutoCloseable {
     default List<String> warnings() {
         return List.of();
     }
+
+    /**
+     * Whether a client that learns of new leaders only by a timer is about to ask this broker. A stopping broker goes on serving while this is
+     * true, so it must turn false within seconds. Must not block.
+     *
+     * @param sinceHandover how long ago the leaders changed; a client that has asked since then does not count
+     */
+    default boolean expectsMetadataRefresh(Duration sinceHandover) {
+        return false;
+    }
+
+    /** May refuse new connections from now on. A stopping broker calls this just before it refuses requests, and calls {@link #close} later. */
+    default void stopAccepting() {}
 
     /** Takes no new requests, lets those in progress end within a few seconds, and releases the address. */
     @Override

@@ -1,6 +1,10 @@
 package io.gokafka.transport.kafka;
 
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
@@ -9,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -20,13 +25,19 @@ final class KafkaWorld implements AutoCloseable {
 
     final ScriptedBroker broker = new ScriptedBroker();
     final Transport transport;
+    volatile boolean isOpen;
 
     KafkaWorld(Map<String, String> settings) {
+        this(settings, true);
+    }
+
+    KafkaWorld(Map<String, String> settings, boolean isOpen) {
+        this.isOpen = isOpen;
         Map<String, String> all = new HashMap<>(settings);
         all.put("kafka-addr", "127.0.0.1:0");
         all.putIfAbsent("kafka-max-request-bytes", Integer.toString(MAX_REQUEST_BYTES));
         transport = new KafkaTransportProvider()
-                .start(new TransportContext(broker, new Settings(all), MAX_REQUEST_BYTES, new OneTopic()));
+                .start(new TransportContext(new Switched(), new Settings(all), MAX_REQUEST_BYTES, new OneTopic()));
     }
 
     RawClient connect() {
@@ -46,6 +57,18 @@ final class KafkaWorld implements AutoCloseable {
     @Override
     public void close() {
         transport.close();
+    }
+
+    private final class Switched implements Requests {
+        @Override
+        public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+            return broker.submit(request, context);
+        }
+
+        @Override
+        public boolean isOpen() {
+            return isOpen;
+        }
     }
 
     private static final class OneTopic implements TopicDirectory {

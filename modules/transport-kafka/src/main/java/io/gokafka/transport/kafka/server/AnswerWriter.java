@@ -44,6 +44,7 @@ final class AnswerWriter {
     private volatile @Nullable Thread writer;
     private volatile boolean isCutOff;
     private volatile boolean isDropping;
+    private volatile boolean hasServed;
 
     AnswerWriter(GatheringByteChannel channel, Lane lane, Progress progress, String remote) {
         this.sender = new AnswerSender(channel, progress);
@@ -70,6 +71,11 @@ final class AnswerWriter {
     /** See {@link AnswerSender#sendZeroAhead}. Only for who is alone in the lane: all earlier answers are sent then. */
     void sendZeroAhead() throws IOException {
         sender.sendZeroAhead();
+    }
+
+    /** Whether a request other than {@code ApiVersions} was answered. */
+    boolean hasServed() {
+        return hasServed;
     }
 
     /** There are no more. */
@@ -153,6 +159,9 @@ final class AnswerWriter {
             if (pending.isSent()) {
                 pending.beforeSending().accept(answer);
                 sender.send(encoded(pending, answer));
+                if (!hasServed && answer.apiKey() != ApiKeys.API_VERSIONS.id) {
+                    hasServed = true;
+                }
             }
         } finally {
             SliceRecords.closeAll(answer);

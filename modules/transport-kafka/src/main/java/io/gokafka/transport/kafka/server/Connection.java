@@ -49,6 +49,7 @@ final class Connection {
     private final Consumer<Connection> onEnd;
     private final Progress progress;
     private final NewLogin newLogin;
+    private final MetadataTimer metadataTimer;
     private final FrameReader frames;
     private final Lane lane = new Lane(PIPELINE);
     private final AnswerWriter answers;
@@ -57,6 +58,7 @@ final class Connection {
     private final Thread reader;
     private final Thread writer;
     private volatile boolean draining;
+    private volatile boolean hasBadRequest;
     private boolean isKafkaClient; // the reader's
     private int sweepsWhileWriting; // the sweeper's
     private int sweepsSinceEnd; // the sweeper's
@@ -83,6 +85,7 @@ final class Connection {
         dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle, limits.unserved());
         this.onEnd = onEnd;
         progress = new Progress(limits.nanos());
+        metadataTimer = new MetadataTimer(limits.nanos());
         newLogin = new NewLogin(progress, throttle, limits.nanos());
         frames = new FrameReader(link.in(), limits.frames(), limits.memory(), progress, this::cutOffSlow);
         answers = new AnswerWriter(link.out(), lane, progress, remote);
@@ -94,6 +97,10 @@ final class Connection {
     void start() {
         reader.start();
         writer.start();
+    }
+
+    MetadataTimer metadataTimer() {
+        return metadataTimer;
     }
 
     private void read() {
@@ -119,6 +126,7 @@ final class Connection {
     }
 
     private void refuse(BadRequestException why) {
+        hasBadRequest = true;
         boolean isGrpcClient = why.protocol().equals(Optional.of(ForeignProtocol.HTTP_2)) && !link.isEncrypted();
         if (isKafkaClient || why.protocol().isEmpty() || !(link.isPlain() || isGrpcClient)) {
             strangers.closed(remote, String.valueOf(why.getMessage()));
@@ -205,6 +213,10 @@ final class Connection {
         boolean handedOver = false;
         boolean entered = false;
         try {
+            if (!isKafkaClient) {
+                limits.start().await();
+            }
+            metadataTimer.note(frame.api().key(), frame.bytes().getShort(Short.BYTES));
             throttle.beforeRequest(frame, login, remote);
             boolean isThrottledProduce = throttle.lasts(ThrottledProduce.SHORTEST_WAIT)
                     && frame.api().key() == ApiKeys.PRODUCE;
@@ -276,7 +288,9 @@ final class Connection {
         try {
             sentAll = answers.run();
             progress.writer(Progress.Writer.WRITING);
-            link.sayGoodbye();
+            if (!isTurnedAway()) {
+                link.sayGoodbye();
+            }
         } finally {
             close();
             answers.dropRest(sentAll);
@@ -325,8 +339,18 @@ final class Connection {
         }
     }
 
+    /** Whether the connection ends before its first real answer, because the broker does not serve. */
+    private boolean isTurnedAway() {
+        return !answers.hasServed()
+                && !hasBadRequest
+                && (draining || !limits.isServing().getAsBoolean());
+    }
+
     private void close() {
         throttle.end();
+        if (isTurnedAway()) {
+            Link.resetAtClose(channel);
+        }
         link.close();
     }
 

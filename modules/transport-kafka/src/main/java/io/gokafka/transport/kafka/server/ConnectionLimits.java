@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.server;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,6 +12,8 @@ import java.util.function.LongSupplier;
  * @param strangers says why connections were closed
  * @param unserved the clients that have asked for a version that is not served
  * @param wrongProtocolReply answers clients of other protocols
+ * @param start holds requests while the broker starts
+ * @param isServing whether the broker serves requests now
  * @param nanos as {@link System#nanoTime}
  */
 record ConnectionLimits(
@@ -20,4 +23,6 @@ record ConnectionLimits(
         StrangersLog strangers,
         UnservedClients unserved,
         WrongProtocolReply wrongProtocolReply,
+        StartGate start,
+        BooleanSupplier isServing,
         LongSupplier nanos) {}

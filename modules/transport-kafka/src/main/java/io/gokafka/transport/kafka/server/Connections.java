@@ -72,6 +72,9 @@ final class Connections {
         } finally {
             if (!served.isDone()) {
                 admission.ifPresent(Admission::closed);
+                if (closed) {
+                    Link.resetAtClose(channel);
+                }
                 channel.close();
             }
         }
@@ -128,9 +131,20 @@ final class Connections {
         }
     }
 
-    /** Reads no more requests and sends the answers that are due. Whether all connections ended in time. */
-    boolean drain(Duration timeout) throws InterruptedException {
+    /** See {@link MetadataTimer#expectsRefresh}. */
+    boolean expectsMetadataRefresh(Duration sinceChange) {
+        return open.stream().anyMatch(connection -> connection.metadataTimer().expectsRefresh(sinceChange));
+    }
+
+    /** The broker stops. Connections that another transport's port still accepts are reset. */
+    void refuseNew() {
         closed = true;
+        limits.start().open();
+    }
+
+    /** After {@link #refuseNew}: reads no more requests and sends the answers that are due. Whether all connections ended in time. */
+    boolean drain(Duration timeout) throws InterruptedException {
+
         open.forEach(Connection::drain);
         return awaitEnd(timeout);
     }

@@ -61,6 +61,8 @@ public final class KafkaTransport implements Transport {
                 new StrangersLog(System::nanoTime, BETWEEN_LINES),
                 new UnservedClients(System::nanoTime),
                 new WrongProtocolReply(broker, settings.grpc(), System::nanoTime),
+                new StartGate(broker),
+                broker::isOpen,
                 System::nanoTime);
         Connections connections = new Connections(
                 FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits, security);
@@ -68,6 +70,7 @@ public final class KafkaTransport implements Transport {
                 new KafkaTransport(settings, bind(settings, security), connections, limits.unserved());
         transport.acceptors.forEach(acceptor -> acceptor.start(connections));
         transport.sweeper.start();
+        limits.start().watch();
         return transport;
     }
 
@@ -169,9 +172,20 @@ public final class KafkaTransport implements Transport {
     }
 
     @Override
+    public boolean expectsMetadataRefresh(Duration sinceHandover) {
+        return connections.expectsMetadataRefresh(sinceHandover);
+    }
+
+    @Override
+    public void stopAccepting() {
+        acceptors.forEach(Acceptor::close);
+        connections.refuseNew();
+    }
+
+    @Override
     public void close() {
         sweeper.interrupt();
-        acceptors.forEach(Acceptor::close);
+        stopAccepting();
         try {
             if (!connections.drain(settings.drainTimeout())) {
                 LOG.log(Level.WARNING, "requests in progress on {0} are cut off", boundAddress());

@@ -159,6 +159,18 @@ final class Link {
         }
     }
 
+    /**
+     * Makes the close a reset. franz-go retries after a reset. An orderly close before the first answer makes franz-go suspect a missing login,
+     * and fail its waiting records.
+     */
+    static void resetAtClose(SocketChannel socket) {
+        try {
+            socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+        } catch (IOException e) {
+            LOG.log(Level.TRACE, "a connection is closed already: {0}", e.toString());
+        }
+    }
+
     void close() {
         try {
             in().close();
