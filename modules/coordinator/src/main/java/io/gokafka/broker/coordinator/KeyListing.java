@@ -93,7 +93,7 @@ public final class KeyListing<C extends Coordinator, T> {
                 .image()
                 .topic(runtime.topic())
                 .map(topic ->
-                        kernel.directory().describeForClient(topic, serving).partitions())
+                        kernel.directory().describeForListing(topic, serving).partitions())
                 .orElse(List.of());
         List<Integer> leaderless = partitions.stream()
                 .filter(p -> p.leader().isEmpty())

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /**
  * The partitions of which this broker keeps a replica, and which of them do not work.
@@ -25,12 +26,30 @@ public final class HostedPartitions implements LocalPartitions {
     private final Map<PartitionKey, HostedPartition> internal = new ConcurrentHashMap<>();
     private final Map<PartitionKey, Compaction> compacted = new ConcurrentHashMap<>();
     private final Absences absences = new Absences();
-    private final ReplicaReports reports = new ReplicaReports(absences);
+    private final ReplicaReports reports;
+    private final Map<PartitionKey, LeaderHistory> histories = new ConcurrentHashMap<>();
+    private final LongSupplier nanos;
     private final Arrivals arrivals = new Arrivals();
     private final ChangedPartitions changedPartitions = new ChangedPartitions();
 
     private final ChangePace pace = new ChangePace();
     private volatile boolean lookedAt;
+
+    /** Uses the system's monotonic clock. */
+    public HostedPartitions() {
+        this(System::nanoTime);
+    }
+
+    /** Uses another monotonic clock. */
+    public HostedPartitions(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.reports = new ReplicaReports(absences, nanos);
+    }
+
+    /** The leaders that this broker's replica of a partition has seen; empty without a replica. */
+    public Optional<LeaderHistory> leaderHistory(PartitionKey key) {
+        return Optional.ofNullable(histories.get(key));
+    }
 
     @Override
     public Optional<HostedPartition> find(String topic, int partition) {
@@ -146,6 +165,9 @@ public final class HostedPartitions implements LocalPartitions {
     }
 
     void add(PartitionKey key, HostedPartition partition) {
+        LeaderHistory history = new LeaderHistory(nanos);
+        partition.replica().addRoleListener(history::onRole);
+        histories.put(key, history);
         byKey.put(key, partition);
         byName.put(partition.name(), partition);
         if (!(partition instanceof Partition)) {
@@ -158,6 +180,7 @@ public final class HostedPartitions implements LocalPartitions {
         if (partition != null) {
             byName.remove(partition.name(), partition);
             internal.remove(key);
+            histories.remove(key);
             compacted.remove(key);
         }
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
  * The cluster's replicas that are offline or out of sync although their brokers may be reachable. The sources are this broker's state and the other
@@ -25,7 +26,12 @@ public final class ReplicaReports {
     /** The reason for a replica that works, but lacks committed records. */
     public static final String BEHIND = "it has not caught up with the partition's leader";
 
+    /** A term that another broker has ceased to lead, and when this broker first heard of that. */
+    private record End(long term, long heardAt) {}
+
     private final Absences absences;
+    private final LongSupplier nanoTime;
+    private final Map<BrokerId, Map<PartitionKey, End>> endsOfOthers = new ConcurrentHashMap<>();
     private final Map<PartitionKey, Set<BrokerId>> behind = new ConcurrentHashMap<>();
     private final Map<PartitionKey, Long> ended = new ConcurrentHashMap<>();
     private final Map<PartitionKey, MoveVoters> moves = new ConcurrentHashMap<>();
@@ -38,7 +44,8 @@ public final class ReplicaReports {
 
     private boolean closed;
 
-    ReplicaReports(Absences absences) {
+    ReplicaReports(Absences absences, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.absences = absences;
         absences.onChange(this::change);
     }
@@ -86,8 +93,15 @@ public final class ReplicaReports {
 
     /** Whether another broker has said that it leads a partition no longer in a term. A report that is out of date hides no later term. */
     public boolean hasEnded(PartitionKey partition, BrokerId leader, long term) {
-        ReplicaReport report = others.get(leader);
-        return report != null && report.ended().getOrDefault(partition, Long.MIN_VALUE) >= term;
+        return sinceEnd(partition, leader, term).isPresent();
+    }
+
+    /** For how long {@link #hasEnded} has been true. */
+    public Optional<Duration> sinceEnd(PartitionKey partition, BrokerId leader, long term) {
+        End end = endsOfOthers.getOrDefault(leader, Map.of()).get(partition);
+        return end == null || end.term() < term
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(nanoTime.getAsLong() - end.heardAt()));
     }
 
     /** The voters of a moving partition, as another broker that leads it has reported them. A report of an earlier term may be of an earlier move. */
@@ -153,15 +167,27 @@ public final class ReplicaReports {
 
     /** Stores another broker's report. */
     void told(BrokerId by, ReplicaReport report) {
+        noteEnds(by, report);
         ReplicaReport before = others.put(by, report);
         if (before == null || before.version() != report.version()) {
             changes.incrementAndGet();
         }
     }
 
+    private void noteEnds(BrokerId by, ReplicaReport report) {
+        Map<PartitionKey, End> before = endsOfOthers.getOrDefault(by, Map.of());
+        Map<PartitionKey, End> ends = new HashMap<>();
+        report.ended().forEach((key, term) -> {
+            End known = before.get(key);
+            ends.put(key, known != null && known.term() == term ? known : new End(term, nanoTime.getAsLong()));
+        });
+        endsOfOthers.put(by, ends);
+    }
+
     /** Drops another broker's report. */
     void isSilent(BrokerId broker) {
         others.remove(broker);
+        endsOfOthers.remove(broker);
         changes.incrementAndGet();
     }
 

@@ -4,7 +4,6 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
-import io.gokafka.api.consensus.Role;
 import io.gokafka.api.request.BrokerReport;
 import io.gokafka.api.request.DescribeReplicas;
 import io.gokafka.api.request.ErrorCode;
@@ -44,7 +43,14 @@ import java.util.UUID;
  * <p>Threading: safe for use by several threads.
  */
 public final class ClusterDirectory {
+    private enum Audience {
+        BROKER,
+        LISTING,
+        CLIENT
+    }
+
     private final BrokerId self;
+    private final NamedLeaders leaders;
     private final String clusterId;
     private final ClusterMetadata metadata;
     private final HostedPartitions hosted;
@@ -61,6 +67,7 @@ public final class ClusterDirectory {
         this.metadata = metadata;
         this.hosted = hosted;
         this.consensus = consensus;
+        this.leaders = new NamedLeaders(self, metadata, hosted);
     }
 
     /** The health of the members' disks. */
@@ -153,12 +160,14 @@ public final class ClusterDirectory {
                 image -> leader(topic, partition).filter(wanted::equals).isPresent(), atMost);
     }
 
-    /** Whether each partition has a leader that can be reached. Begins with the last partition, which is opened last. */
+    /** Whether each partition has a leader that can be reached, and takes records. Begins with the last partition, which is opened last. */
     boolean isLed(ClusterImage.Topic topic) {
         for (int p = topic.partitionCount() - 1; p >= 0; p--) {
-            if (leader(topic, p, own(topic, p))
-                    .filter(l -> isReachable(l.broker()))
-                    .isEmpty()) {
+            PartitionKey key = new PartitionKey(topic.id(), p);
+            if (!leaders.hasBegun(key)
+                    || leaders.known(key, own(topic, p))
+                            .filter(l -> isReachable(l.broker()))
+                            .isEmpty()) {
                 return false;
             }
         }
@@ -195,23 +204,27 @@ public final class ClusterDirectory {
 
     /** A topic with its partitions and their leaders. A moving partition has the replicas that it counts on now. */
     public Metadata.Topic describe(ClusterImage.Topic topic) {
-        return describe(topic, consensus.reachable(), false);
+        return describe(topic, consensus.reachable(), Audience.BROKER);
     }
 
     /**
-     * The same for who reads and writes: of a partition that this broker led last and is about to open, it is named as the leader, so that it is
-     * asked for the partition and opens it before others. It may turn out that another one leads. A moving partition has its old and new replicas.
+     * The same for clients, with the leaders that {@link NamedLeaders} chooses. A moving partition has its old and new replicas.
      *
      * @param serving the result of {@link #serving}
      */
     public Metadata.Topic describeForClient(ClusterImage.Topic topic, Set<BrokerId> serving) {
-        return describe(topic, serving, true);
+        return describe(topic, serving, Audience.CLIENT);
     }
 
-    private Metadata.Topic describe(ClusterImage.Topic topic, Set<BrokerId> reachable, boolean forClient) {
+    /** As {@link #describeForClient}, but names no former leader. A listing would lack what that broker has ceased to coordinate. */
+    public Metadata.Topic describeForListing(ClusterImage.Topic topic, Set<BrokerId> serving) {
+        return describe(topic, serving, Audience.LISTING);
+    }
+
+    private Metadata.Topic describe(ClusterImage.Topic topic, Set<BrokerId> reachable, Audience audience) {
         List<Metadata.Partition> partitions = new ArrayList<>(topic.partitionCount());
         for (int p = 0; p < topic.partitionCount(); p++) {
-            partitions.add(describe(topic, p, reachable, forClient));
+            partitions.add(describe(topic, p, reachable, audience));
         }
         return new Metadata.Topic(
                 topic.name(),
@@ -223,19 +236,21 @@ public final class ClusterDirectory {
     }
 
     private Metadata.Partition describe(
-            ClusterImage.Topic topic, int number, Set<BrokerId> reachable, boolean forClient) {
+            ClusterImage.Topic topic, int number, Set<BrokerId> reachable, Audience audience) {
         PartitionKey key = new PartitionKey(topic.id(), number);
         Optional<GroupStatus> own = own(topic, number);
-        Optional<ClusterImage.Leader> last =
-                leader(topic, number, own).or(() -> forClient && own.isEmpty() ? expected(key) : Optional.empty());
-        Optional<BrokerId> leader = last.filter(
-                        l -> reachable.contains(l.broker()) && !hosted.reports().hasEnded(key, l.broker(), l.term()))
-                .map(ClusterImage.Leader::broker);
+        Optional<ClusterImage.Leader> known =
+                audience == Audience.BROKER ? leaders.known(key, own) : leaders.expected(key, own);
+        Optional<ClusterImage.Leader> named = audience == Audience.CLIENT
+                ? leaders.forClient(key, own, topic.replicas(number), reachable)
+                : known.filter(l -> leaders.stillLeads(key, l, reachable));
+        Optional<ClusterImage.Leader> last = named.or(() -> known);
+        Optional<BrokerId> leader = named.map(ClusterImage.Leader::broker);
         ClusterImage.Placement placement = topic.placements().get(number);
         Optional<List<BrokerId>> reported =
                 placement.isMoving() ? last.flatMap(l -> hosted.reports().votersOfMove(key, l)) : Optional.empty();
         ReplicaLists current = ReplicaLists.current(placement, own, leader, reported);
-        ReplicaLists lists = forClient ? current.forClients(placement, leader) : current;
+        ReplicaLists lists = audience == Audience.BROKER ? current : current.forClients(placement, leader);
         return new Metadata.Partition(
                 number,
                 leader,
@@ -275,7 +290,7 @@ public final class ClusterDirectory {
             return new ReadAdvice.Leader();
         }
         Metadata.Partition partition =
-                describe(topic.get(), number, starting.servingAmong(consensus.reachable()), true);
+                describe(topic.get(), number, starting.servingAmong(consensus.reachable()), Audience.CLIENT);
         List<BrokerId> near = partition.available().stream()
                 .filter(id -> rack.equals(image.racks().get(id)))
                 .toList();
@@ -321,18 +336,12 @@ public final class ClusterDirectory {
         return hosted.reports().await(self, request.known(), wait);
     }
 
-    /** This broker, if it led a partition last that it has not opened yet. */
-    private Optional<ClusterImage.Leader> expected(PartitionKey key) {
-        return Optional.ofNullable(metadata.image().leaders().get(key))
-                .filter(leader -> leader.broker().equals(self) && hosted.mayCome(key));
-    }
-
     /** The leader of a partition, if known. */
     public Optional<BrokerId> leader(String topic, int partition) {
         return metadata.image()
                 .topic(topic)
                 .filter(t -> partition < t.partitionCount())
-                .flatMap(t -> leader(t, partition, own(t, partition)))
+                .flatMap(t -> leaders.known(new PartitionKey(t.id(), partition), own(t, partition)))
                 .map(ClusterImage.Leader::broker);
     }
 
@@ -341,23 +350,5 @@ public final class ClusterDirectory {
         return hosted.find(new PartitionKey(topic.id(), partition))
                 .map(HostedPartition::replica)
                 .flatMap(Replica::status);
-    }
-
-    /**
-     * Its own replica's word, or the report of a later term. That this broker leads, its replica alone can say: what the metadata has of that
-     * may be from before its start.
-     */
-    private Optional<ClusterImage.Leader> leader(ClusterImage.Topic topic, int partition, Optional<GroupStatus> own) {
-        Optional<ClusterImage.Leader> reported = Optional.ofNullable(
-                        metadata.image().leaders().get(new PartitionKey(topic.id(), partition)))
-                .filter(l -> !l.broker().equals(self));
-        if (own.isEmpty()) {
-            return reported;
-        }
-        Role role = own.get().role();
-        if (reported.isPresent() && reported.get().term() > role.term()) {
-            return reported;
-        }
-        return role.leader().map(broker -> new ClusterImage.Leader(broker, role.term()));
     }
 }

@@ -32,6 +32,7 @@ final class TopicLookup {
     private final TopicCreation creation;
     private final Failures failures;
     private final boolean autoCreate;
+    private final LeaderChangeWait leaderChange;
 
     TopicLookup(
             ClusterMetadata metadata,
@@ -46,6 +47,7 @@ final class TopicLookup {
         this.creation = creation;
         this.failures = failures;
         this.autoCreate = autoCreate;
+        this.leaderChange = new LeaderChangeWait(metadata, hosted);
     }
 
     /** The replica here; fails with {@code UNKNOWN_TOPIC}, {@code UNKNOWN_PARTITION}, or the leader's address. */
@@ -75,7 +77,7 @@ final class TopicLookup {
 
     /**
      * The same as {@link #partition(String, int)}; waits a moment for a replica that is about to be opened, as after the broker's start. It is opened
-     * before others then.
+     * before others then. Also waits for {@linkplain LeaderChangeWait a change of the leader}.
      */
     HostedPartition opened(String name, int partition) throws InterruptedException {
         return opened(topicOf(name, partition), partition);
@@ -89,8 +91,11 @@ final class TopicLookup {
     }
 
     private HostedPartition opened(ClusterImage.Topic topic, int partition) throws InterruptedException {
-        hosted.await(new PartitionKey(topic.id(), partition), OPENING);
-        return hosted(topic, partition);
+        PartitionKey key = new PartitionKey(topic.id(), partition);
+        hosted.await(key, OPENING);
+        HostedPartition found = hosted(topic, partition);
+        leaderChange.await(key, found.replica());
+        return found;
     }
 
     /** Waits as above for several together; passes over those that there are not. */

@@ -98,7 +98,7 @@ public final class BrokerWorld implements AutoCloseable {
     public final FakeConsensus consensus = new FakeConsensus(SELF, true);
 
     /** What the broker keeps. */
-    public final HostedPartitions hosted = new HostedPartitions();
+    public final HostedPartitions hosted = new HostedPartitions(this::nanos);
 
     /** The storage. */
     public final CountingStorage slices;
@@ -325,7 +325,7 @@ public final class BrokerWorld implements AutoCloseable {
         Await.result(metadata.createInternalTopic(TopicNames.CONSUMER_OFFSETS, 2, FeatureLevel.BASE, "groups"));
     }
 
-    /** Lets time pass for the members of groups. */
+    /** Lets time pass for the members of groups, and for changes of leaders. */
     public void passForGroups(Duration time) {
         groupsAhead.addAndGet(time.toNanos());
     }

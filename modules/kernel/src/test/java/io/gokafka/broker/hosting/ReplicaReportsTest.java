@@ -25,7 +25,7 @@ final class ReplicaReportsTest {
     private static final UUID TOPIC = UUID.randomUUID();
 
     private final Absences absences = new Absences();
-    private final ReplicaReports reports = new ReplicaReports(absences);
+    private final ReplicaReports reports = new ReplicaReports(absences, System::nanoTime);
 
     private static PartitionKey key(int partition) {
         return new PartitionKey(TOPIC, partition);

@@ -97,6 +97,8 @@ final class RequestRouterTest {
         world.produce("t", 0, plain("a"));
         long term = described("t").term();
         world.group("t", 0).follow(Optional.empty());
+        assertEquals(term, described("t").term(), "the old leader is named with its own term");
+        world.passForGroups(NamedLeaders.HANDOVER_TIMEOUT);
         assertEquals(Optional.empty(), described("t").leader());
         assertEquals(term + 1, described("t").term(), "clients take a lower term for old news");
     }
