@@ -244,6 +244,7 @@ final class BrokerCore implements AutoCloseable {
         stopSteps = installed.stopSteps();
         status.serve(installed.routes());
         register(directory, endpoints, kernel, status, running, lost, clocks);
+        parts.add("readiness", () -> status.suspend(Optional.of("shutting down")));
     }
 
     private void openMetadata(DataDirectory directory, RunningBroker running) {
@@ -363,6 +364,8 @@ final class BrokerCore implements AutoCloseable {
             RunningBroker running,
             Optional<LostBrokerWatch> lost,
             ClockJobs clocks) {
+        FoundingLevel.Offer offer =
+                FoundingLevel.Offer.of(config.id(), plugins.settings().get(IdentityKeys.HOLD_FEATURE_LEVEL));
         Membership membership = parts.add(
                 "membership",
                 new Membership(
@@ -373,7 +376,8 @@ final class BrokerCore implements AutoCloseable {
                         kernel.leader(),
                         plugins.settings().get(IdentityKeys.RACK),
                         () -> lost.map(LostBrokerWatch::raftAddresses).orElse(Map.of()),
-                        config.raftPeers()));
+                        config.raftPeers(),
+                        new FoundingLevel(connections, peers.transport(), offer)));
         var _ = membership
                 .removed()
                 .thenRun(
@@ -451,8 +455,17 @@ final class BrokerCore implements AutoCloseable {
     /** Hands leadership over while requests are still answered, so that clients are sent to the new leaders. */
     @Override
     public void close() {
-        LeadershipHandover.handOver(replicas(), config.id(), consensus::reachable, config.shutdownTimeout());
+        new GracefulStop(
+                        config.id(),
+                        metadata,
+                        hosted,
+                        this::replicas,
+                        consensus::reachable,
+                        transports,
+                        System::nanoTime)
+                .run(config.shutdownTimeout());
         stopSteps.forEach(Runnable::run);
+        transports.forEach(Transport::stopAccepting);
         router.close();
         parts.close();
     }

@@ -136,6 +136,7 @@ public final class BrokerStartup {
         FeatureList instances = FeatureList.create(features, plugins.settings(), topics);
         directory.identity().ifPresent(known -> announce(directory, known));
         answers.addTo(router);
+        router.addEarly(FoundingLevel.KIND, (_, _) -> FoundingLevel.Offer.of(self, holdsLevel()));
         router.addEarly(DescribeClock.KIND, (_, _) -> clock.describe(self));
         FormerPeers formerPeers = parts.add("former peers", formerPeers(directory, security.ports()));
         listen(status, security, instances);

@@ -3,7 +3,6 @@ package io.gokafka.broker.lifecycle;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.broker.partition.Replica;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +26,6 @@ import java.util.function.Supplier;
  * <p>Threading: for one thread.
  */
 final class LeadershipHandover {
-    private static final System.Logger LOG = System.getLogger(LeadershipHandover.class.getName());
     private static final long PASS_NANOS = Duration.ofMillis(50).toNanos();
 
     /** A leadership that keeps returning comes from a broker that stops too. */
@@ -44,25 +42,6 @@ final class LeadershipHandover {
         this.self = self;
         this.reachable = reachable;
         this.nanos = nanos;
-    }
-
-    /** Hands over what is led here, all at once; returns when that is done or the time is up. */
-    static void handOver(List<Replica> replicas, BrokerId self, Supplier<Set<BrokerId>> reachable, Duration atMost) {
-        List<Replica> led = replicas.stream().filter(Replica::isLeader).toList();
-        boolean hasPeers = reachable.get().size() > 1;
-        List<Group> groups = replicas.stream()
-                .map(replica -> new Group(replica::status, replica::transferLeadership))
-                .toList();
-        try {
-            new LeadershipHandover(self, reachable, System::nanoTime).run(groups, atMost);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        if (!led.isEmpty() && hasPeers) {
-            long handedOver =
-                    led.stream().filter(replica -> !replica.isLeader()).count();
-            LOG.log(Level.INFO, "handed over " + handedOver + " of this broker's " + led.size() + " leaderships");
-        }
     }
 
     /**

@@ -39,6 +39,7 @@ final class Membership implements AutoCloseable {
     private final Map<String, HostPort> endpoints;
     private final Optional<String> rack;
     private final List<DescribeFounding.Founder> founders;
+    private final FoundingLevel foundingLevel;
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final MetadataLeader leader;
@@ -61,7 +62,9 @@ final class Membership implements AutoCloseable {
             MetadataLeader leader,
             Optional<String> rack,
             Supplier<Map<BrokerId, HostPort>> lost,
-            Map<BrokerId, HostPort> configured) {
+            Map<BrokerId, HostPort> configured,
+            FoundingLevel foundingLevel) {
+        this.foundingLevel = foundingLevel;
         this.configured = configured;
         this.lost = lost;
         this.rack = rack;
@@ -143,9 +146,9 @@ final class Membership implements AutoCloseable {
 
     /** Of several founders, the first leader makes all of them members. */
     private CompletableFuture<Long> joinHere(JoinCluster request) {
-        return founders.isEmpty()
+        return founders.isEmpty() || !metadata.image().brokers().isEmpty()
                 ? metadata.join(request)
-                : metadata.found(founders).thenCompose(_ -> metadata.join(request));
+                : metadata.found(founders, foundingLevel.among(founders)).thenCompose(_ -> metadata.join(request));
     }
 
     private String adviceWhenAlone() {

@@ -67,7 +67,15 @@ final class MembershipTest {
             consensus.group(LogId.CLUSTER).follow(Optional.of(OTHER));
             MetadataLeader way = new MetadataLeader(SELF, metadata, new Peers("grpc", leader, metadata::image));
             try (Membership member = new Membership(
-                    directory, ENDPOINTS, metadata, consensus, way, Optional.empty(), Map::of, Map.of())) {
+                    directory,
+                    ENDPOINTS,
+                    metadata,
+                    consensus,
+                    way,
+                    Optional.empty(),
+                    Map::of,
+                    Map.of(),
+                    new FoundingLevel(leader, "grpc", FoundingLevel.Offer.of(SELF, false)))) {
                 Await.until("a pass was made", () -> leader.asked.get() > 1);
                 assertEquals(noted, stored());
                 leader.answers = true;

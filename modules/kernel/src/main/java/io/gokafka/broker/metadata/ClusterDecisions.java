@@ -37,10 +37,11 @@ final class ClusterDecisions {
     private ClusterDecisions() {}
 
     /**
-     * Makes all founders members at once, unless the cluster has members. Brokers that found a cluster together know the level that
-     * replaces a lost disk. The level could not be raised later while a founder's disk is lost.
+     * Makes all founders members at once, unless the cluster has members.
+     *
+     * @param level what all founders allow; at least {@link FeatureLevel#FOUNDING}, because the level could not be raised while a founder's disk is lost
      */
-    static Decision<Boolean> found(ClusterState state, List<DescribeFounding.Founder> founders) {
+    static Decision<Boolean> found(ClusterState state, List<DescribeFounding.Founder> founders, FeatureLevel level) {
         if (!state.view().brokers().isEmpty()) {
             return Decision.unchanged(false);
         }
@@ -51,7 +52,7 @@ final class ClusterDecisions {
             changes.add(new BrokerRegistered(founder.id(), number, founder.directory(), founder.endpoints(), false));
         }
         // First, because that order marks a new cluster for the features.
-        changes.addFirst(new ClusterRecord.LevelRaised(FeatureLevel.FOUNDING));
+        changes.addFirst(new ClusterRecord.LevelRaised(level));
         return decision(changes, true);
     }
 

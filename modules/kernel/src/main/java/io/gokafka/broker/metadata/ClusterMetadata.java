@@ -262,8 +262,8 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     }
 
     /** See {@link ClusterDecisions#found}. */
-    public CompletableFuture<Boolean> found(List<DescribeFounding.Founder> founders) {
-        return decide(state -> ClusterDecisions.found(state, founders));
+    public CompletableFuture<Boolean> found(List<DescribeFounding.Founder> founders, FeatureLevel level) {
+        return decide(state -> ClusterDecisions.found(state, founders, level));
     }
 
     private CompletableFuture<Long> commitIndexAfter(CompletableFuture<Boolean> change) {

@@ -95,12 +95,14 @@ final class ReplacementDecisionsTest {
         ClusterState fresh = new ClusterState();
         List<Founder> founders =
                 List.of(new Founder(id("a"), uuid(1), endpoints(1)), new Founder(id("b"), uuid(2), endpoints(2)));
-        Records.replay(fresh, ClusterDecisions.found(fresh, founders));
+        Records.replay(fresh, ClusterDecisions.found(fresh, founders, FeatureLevel.FOUNDING));
         assertEquals(FeatureLevel.QUEUES, fresh.view().level(), "hold-feature-level would keep a lower level");
 
         assertEquals(List.of(broker("a", 1), broker("b", 2)), fresh.view().brokers());
         assertTrue(ReplacementDecisions.replaced(fresh.view(), emptyDisk(7)).isPresent());
-        assertEquals(List.of(), ClusterDecisions.found(fresh, founders).records());
+        assertEquals(
+                List.of(),
+                ClusterDecisions.found(fresh, founders, FeatureLevel.FOUNDING).records());
     }
 
     private void replay(ClusterRecord record) {

@@ -39,7 +39,9 @@ final class BalanceImageTest {
         Records.replay(
                 founded,
                 ClusterDecisions.found(
-                        founded, List.of(new DescribeFounding.Founder(id("a"), uuid(1), Records.endpoints(1)))));
+                        founded,
+                        List.of(new DescribeFounding.Founder(id("a"), uuid(1), Records.endpoints(1))),
+                        FeatureLevel.FOUNDING));
         assertEquals(Mode.ON, restored(founded).mode());
     }
 

@@ -1,0 +1,76 @@
+package io.gokafka.broker.lifecycle;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.peer.PeerRequest;
+import io.gokafka.broker.state.FeatureLevel;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the feature level at which several brokers found a cluster: the highest level that all founders allow. So a new cluster has its features
+ * before any broker is ready.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ *
+ * @param transport the name of the endpoint for requests between brokers
+ */
+record FoundingLevel(ClientTransport connections, String transport, Offer own) {
+    private static final System.Logger LOG = System.getLogger(FoundingLevel.class.getName());
+
+    /** The first call of a young JVM on a busy machine takes seconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Asks a founder for its offer. A starting broker answers too. */
+    record Question() {}
+
+    /** The highest level that a broker allows without an operator. */
+    record Offer(BrokerId broker, int level) {
+        static Offer of(BrokerId broker, boolean holdsLevel) {
+            return new Offer(broker, (holdsLevel ? FeatureLevel.FOUNDING : FeatureLevel.NEWEST).number());
+        }
+    }
+
+    static final PeerRequest<Question, Offer> KIND = new PeerRequest<>(
+            "founding.level",
+            PeerRequest.Codec.empty(new Question()),
+            new PeerRequest.Codec<>(
+                    (offer, out) -> {
+                        out.writeUTF(offer.broker().value());
+                        out.writeInt(offer.level());
+                    },
+                    in -> new Offer(new BrokerId(in.readUTF()), in.readInt())));
+
+    /** A founder that does not answer may be of an earlier version. {@code LevelUpgrade} raises the level later in that case. */
+    FeatureLevel among(List<DescribeFounding.Founder> founders) {
+        int lowest = FeatureLevel.FOUNDING.number();
+        int level = own.level();
+        for (DescribeFounding.Founder founder : founders) {
+            if (level > lowest && !founder.id().equals(own.broker())) {
+                level = Math.clamp(ask(founder).map(Offer::level).orElse(lowest), lowest, level);
+            }
+        }
+        return FeatureLevel.common(level);
+    }
+
+    private Optional<Offer> ask(DescribeFounding.Founder founder) {
+        HostPort address = founder.endpoints().get(transport);
+        try {
+            if (address != null) {
+                return Optional.of(KIND.ask(
+                                new Question(), call -> ClusterJoin.submit(connections, address, call, TIMEOUT)))
+                        .filter(offer -> offer.broker().equals(founder.id()));
+            }
+        } catch (RequestException e) {
+            LOG.log(Level.DEBUG, "{0} does not tell its feature level: {1}", founder.id(), e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+}

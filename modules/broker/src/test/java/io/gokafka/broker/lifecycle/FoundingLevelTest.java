@@ -1,0 +1,73 @@
+package io.gokafka.broker.lifecycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.request.RequestRouter;
+import io.gokafka.broker.state.FeatureLevel;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class FoundingLevelTest {
+    private static final BrokerId A = new BrokerId("a");
+    private static final BrokerId B = new BrokerId("b");
+    private static final BrokerId C = new BrokerId("c");
+
+    /** By their hosts. No router is open, as before the founding. */
+    private final Map<String, RequestRouter> brokers = Map.of("b", new RequestRouter(), "c", new RequestRouter());
+
+    private RequestRouter at(String host) {
+        return Objects.requireNonNull(brokers.get(host));
+    }
+
+    private void offers(String host, BrokerId broker, boolean holds) {
+        at(host).addEarly(FoundingLevel.KIND, (_, _) -> FoundingLevel.Offer.of(broker, holds));
+    }
+
+    private FeatureLevel level(boolean holds) {
+        ClientTransport connections = new ClientTransport() {
+            @Override
+            public Requests broker(HostPort address) {
+                return at(address.host());
+            }
+
+            @Override
+            public void close() {}
+        };
+        return new FoundingLevel(connections, "grpc", FoundingLevel.Offer.of(A, holds))
+                .among(Stream.of(A, B, C)
+                        .map(id -> new DescribeFounding.Founder(
+                                id, UUID.randomUUID(), Map.of("grpc", new HostPort(id.value(), 1))))
+                        .toList());
+    }
+
+    @Test
+    void theNewestLevelNeedsTheOfferOfEachFounder() {
+        offers("b", B, false);
+        assertEquals(FeatureLevel.FOUNDING, level(false), "c is of an earlier version");
+        offers("c", C, false);
+        assertEquals(FeatureLevel.NEWEST, level(false));
+        assertEquals(FeatureLevel.FOUNDING, level(true));
+    }
+
+    @Test
+    void anyFounderCanHoldTheLevel() {
+        offers("b", B, true);
+        offers("c", C, false);
+        assertEquals(FeatureLevel.FOUNDING, level(false));
+    }
+
+    @Test
+    void anotherBrokerAtAFoundersAddressDoesNotCount() {
+        offers("b", B, false);
+        offers("c", B, false);
+        assertEquals(FeatureLevel.FOUNDING, level(false));
+    }
+}
