@@ -8,6 +8,7 @@ module io.gokafka.raft {
     requires static org.jspecify;
 
     exports io.gokafka.raft;
+    exports io.gokafka.raft.health;
     exports io.gokafka.raft.message;
     exports io.gokafka.raft.replica;
     exports io.gokafka.raft.rules;

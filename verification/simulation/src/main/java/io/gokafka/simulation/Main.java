@@ -17,6 +17,7 @@ public final class Main {
               --one-partition  simulates one partition with its Raft group instead of whole brokers
               --first-starts   simulates first starts and lost disks, without an operator's command
               --mistakes       simulates cloned, old, unmounted, swapped and stalled disks
+              --downtime       judges how long clients wait during a silent host, a broken link, freezes or slow syncs
               --queues         simulates whole brokers with the workers of a share group
               --schedules      simulates whole brokers with records that are scheduled, moved and cancelled
               --backups        simulates whole brokers that make backups, and restore them
@@ -35,6 +36,7 @@ public final class Main {
             "schedules",
             "backups",
             "tiering",
+            "downtime",
             "keep-going",
             "trace");
     private static final long REPORT_NANOS = 10_000_000_000L;
@@ -46,6 +48,7 @@ public final class Main {
         SCHEDULES,
         BACKUPS,
         TIERING,
+        DOWNTIME,
         FIRST_STARTS,
         MISTAKES,
         ONE_PARTITION;
@@ -58,6 +61,7 @@ public final class Main {
                 case SCHEDULES -> Runs.ofSchedules();
                 case BACKUPS -> Runs.ofBackups();
                 case TIERING -> Runs.ofTiering();
+                case DOWNTIME -> Runs.ofDowntime();
                 case FIRST_STARTS -> Runs.ofFirstStarts();
                 case MISTAKES -> Runs.ofMistakes();
                 case ONE_PARTITION -> Runs.ofOnePartition();
@@ -122,6 +126,9 @@ public final class Main {
     }
 
     private Kind kind() {
+        if (options.containsKey("downtime")) {
+            return Kind.DOWNTIME;
+        }
         if (options.containsKey("queues")) {
             return Kind.QUEUES;
         }

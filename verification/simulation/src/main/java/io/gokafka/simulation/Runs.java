@@ -84,6 +84,11 @@ public interface Runs {
         return loaded("ScheduleRun");
     }
 
+    /** Whole brokers whose clients must be served during a lasting fault. */
+    static Runs ofDowntime() {
+        return loaded("DowntimeRun");
+    }
+
     private static Runs loaded(String simpleName) {
         ClassLoader loader = new SimulationLoader(
                 Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));

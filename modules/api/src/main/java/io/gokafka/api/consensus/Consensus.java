@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.ReplicaStore;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -40,11 +41,25 @@ public interface Consensus extends AutoCloseable {
         return false;
     }
 
-    /** The brokers that are reachable now, this one included. */
+    /** The brokers with which this broker can exchange messages now, this one included. Other brokers may reach more or fewer. */
     Set<BrokerId> reachable();
 
-    /** Calls a listener with {@link #reachable} whenever that changes; on a thread of the plugin's: it must not block. */
+    /**
+     * Adds a listener, which is called with {@link #reachable} whenever that set or the {@link #health} changes. The listener runs on a thread
+     * of the plugin's, and must not block.
+     */
     void onReachableChange(Consumer<Set<BrokerId>> listener);
+
+    /** The broken links and the suspect brokers. Is cheap, and never waits. By default no fault is known, so no leader leaves a sick broker. */
+    default ClusterHealth health() {
+        return ClusterHealth.WELL;
+    }
+
+    /**
+     * Takes how long the oldest unanswered write or sync of this broker has waited; zero when none waits. One thread calls this method several
+     * times a second, also while the disk is stalled, so the call must not wait.
+     */
+    default void reportDiskWait(Duration wait) {}
 
     /**
      * Starts this broker's replica of a group. The vote and log in the store are what it remembers of the group.

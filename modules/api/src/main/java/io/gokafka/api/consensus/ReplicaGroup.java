@@ -92,7 +92,7 @@ public interface ReplicaGroup extends AutoCloseable {
 
     /**
      * Hands leadership to another voter once it has caught up; completes when another replica leads, or fails within a few
-     * seconds and this replica goes on leading.
+     * seconds and this replica goes on leading. A leader with a slow disk may leave the choice of its successor to the other voters.
      */
     CompletableFuture<Void> transferLeadership(BrokerId target);
 

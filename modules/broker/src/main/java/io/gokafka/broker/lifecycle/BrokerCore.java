@@ -335,7 +335,9 @@ final class BrokerCore implements AutoCloseable {
         StalledDisk stalled =
                 parts.add("stalled disk", new StalledDisk(kernel, consensus, admission.calls(), transports, status));
         Duration timeout = plugins.settings().get(IntegrityKeys.DISK_STALL_TIMEOUT);
-        parts.add("disk probe", new DiskProbe(own.progress()::advance, timeout, writes, stalled::onState));
+        parts.add(
+                "disk probe",
+                new DiskProbe(own.progress()::advance, timeout, writes, stalled::onState, consensus::reportDiskWait));
         FullDisks full =
                 new FullDisks(config.id(), disks, consensus, this::replicas, hosted, kernel.partitionLeaders(), space);
         parts.add("full disks", Worker.start("full-disks", DISK_LOOK, full::pass));

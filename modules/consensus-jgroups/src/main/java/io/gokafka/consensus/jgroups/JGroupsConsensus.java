@@ -86,7 +86,8 @@ final class JGroupsConsensus extends ChannelConsensus {
                 catchUp,
                 channel.electionRate(),
                 throttle,
-                answerTimes);
+                answerTimes,
+                channel.monitor());
         GroupLink link;
         synchronized (groups) {
             if (closed || groups.containsKey(spec.id())) {

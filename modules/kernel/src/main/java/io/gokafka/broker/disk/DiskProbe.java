@@ -34,8 +34,10 @@ public final class DiskProbe implements AutoCloseable {
      *
      * @param timeout the setting {@code disk-stall-timeout}
      * @param listener is told the state four times a second, and must not block
+     * @param waits is told as often how long the oldest unanswered call has waited
      */
-    public DiskProbe(Write write, Duration timeout, SlowWrites writes, Consumer<DiskState> listener) {
+    public DiskProbe(
+            Write write, Duration timeout, SlowWrites writes, Consumer<DiskState> listener, Consumer<Duration> waits) {
         meter = new StallMeter(timeout);
         writer = Thread.ofPlatform().daemon().name("disk-probe").start(() -> {
             while (pause(INTERVAL)) {
@@ -48,6 +50,7 @@ public final class DiskProbe implements AutoCloseable {
                 DiskState state = meter.tick(writes.tick());
                 writes.limit(meter.isWaiting() || state != DiskState.WELL);
                 listener.accept(state);
+                waits.accept(meter.longestWait());
             }
             writes.limit(false);
         });

@@ -36,6 +36,11 @@ final class StallMeter {
         return longest > 1;
     }
 
+    /** How long the oldest unanswered call has waited at least. */
+    synchronized Duration longestWait() {
+        return TICK.multipliedBy(Math.max(0, longest - 1));
+    }
+
     /** @param ofStorage for how many ticks the storage's calls have waited */
     synchronized DiskState tick(long ofStorage) {
         waited += isWriting ? 1 : 0;

@@ -2,6 +2,7 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +16,17 @@ import org.jspecify.annotations.Nullable;
 final class ElectionBackoff {
     private static final int MOST_DOUBLINGS = 2;
 
+    /** Brokers notice a dead leader within this time of each other. */
+    private static final long NOTICE_NANOS = 1_000_000_000;
+
+    private static final long LONGEST_PAUSE_NANOS = 10_000_000_000L;
+
     private final Supplier<Duration> first;
     private @Nullable BrokerId organizer;
     private long until;
     private int inVain;
     private boolean gaveWay;
+    private OptionalLong ledSince = OptionalLong.empty();
 
     /** @param first the initial wait */
     ElectionBackoff(Supplier<Duration> first) {
@@ -47,6 +54,23 @@ final class ElectionBackoff {
         return true;
     }
 
+    /**
+     * A voter has refused a pre-vote, because that voter reaches a leader. Returns the pause before the next pre-vote: none at first, and a growing
+     * one when the refusals last, as behind a broken link. The refusing voter organises the election when its leader dies.
+     */
+    Duration refusedAsLed(long now) {
+        ledSince = OptionalLong.of(ledSince.orElse(now));
+        long lasted = now - ledSince.orElseThrow();
+        return Duration.ofNanos(lasted < NOTICE_NANOS ? 0 : Math.min(lasted, LONGEST_PAUSE_NANOS));
+    }
+
+    /** The refusals are out of date. Returns whether there were any. */
+    boolean forgetRefusals() {
+        boolean wasRefused = ledSince.isPresent();
+        ledSince = OptionalLong.empty();
+        return wasRefused;
+    }
+
     /** The remaining wait in nanoseconds. */
     long left(long now) {
         return organizer == null ? 0 : Math.max(0, until - now);
@@ -63,6 +87,7 @@ final class ElectionBackoff {
     void end() {
         organizer = null;
         inVain = 0;
+        forgetRefusals();
         gaveWay = false;
     }
 }

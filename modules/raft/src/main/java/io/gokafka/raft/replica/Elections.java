@@ -2,7 +2,6 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
-import io.gokafka.raft.rules.Quorum;
 import io.gokafka.raft.rules.VoteRules;
 import io.gokafka.raft.rules.VoteRules.Kind;
 import io.gokafka.raft.rules.VoteRules.Verdict;
@@ -28,6 +27,7 @@ final class Elections {
     private final ElectionTimeouts timeouts;
     private final ElectionBackoff backoff;
     private final Alarm nextTry;
+    private final Alarm abstention;
     private final LeaderSearch search;
 
     /** Volatile for the timer's thread, which does not wake the group for a round that is over. */
@@ -37,10 +37,14 @@ final class Elections {
     /** The term in which an organiser may name this replica as leader. Not stored, so it works once a term, and never after a restart. */
     private long mayBeNamedIn;
 
+    /** A leader that has given up while this replica reaches it. */
+    private Optional<BrokerId> resigned = Optional.empty();
+
     Elections(GroupContext context, RoleChanges roles) {
         this.context = context;
         this.roles = roles;
         this.nextTry = new Alarm(context);
+        this.abstention = new Alarm(context);
         this.search = new LeaderSearch(context, roles);
         this.timeouts = new ElectionTimeouts(context);
         this.backoff = new ElectionBackoff(timeouts::otherElection);
@@ -54,6 +58,7 @@ final class Elections {
     void organize() {
         if (round == null
                 && !roles.leads()
+                && !abstention.isSet()
                 && context.mayElect()
                 && roles.liveLeader().isEmpty()) {
             begin(Kind.PRE_VOTE, context.termState().term() + 1, Optional.empty());
@@ -66,12 +71,24 @@ final class Elections {
         begin(Kind.VOTE, context.termState().term() + 1, Optional.of(wished));
     }
 
+    /** Neither votes nor organises for the time of one election, because a vote would wait for this replica's slow disk. */
+    void abstain() {
+        abstention.set(timeouts.otherElection(), this::retryLater);
+    }
+
+    /** A leader that has resigned probably cannot lead, so that replica wins no tie against this organiser. */
+    void leaderLeft(Optional<BrokerId> stillReachable) {
+        resigned = stillReachable;
+    }
+
     /** Stops electing: a leader was found, or the majority was lost. */
     void cancel() {
         round = null;
         backoff.end();
         nextTry.cancel();
         search.cancel();
+        abstention.cancel();
+        resigned = Optional.empty();
     }
 
     private void begin(Kind kind, long term, Optional<BrokerId> wished) {
@@ -133,7 +150,14 @@ final class Elections {
         }
     }
 
+    private void endPause() {
+        if (backoff.forgetRefusals()) {
+            nextTry.cancel();
+        }
+    }
+
     void peersChanged() {
+        endPause();
         ElectionRound now = round;
         backoff.onlyFor(context.peers().reachableVoters()::contains);
         if (now != null) {
@@ -143,6 +167,9 @@ final class Elections {
     }
 
     void onVoteRequest(BrokerId from, RaftMessage.VoteRequest request) {
+        if (abstention.isSet()) {
+            return;
+        }
         RaftMessage.VoteResponse response = answer(from, request.kind(), request.term());
         context.transport().send(from, response);
         if (request.kind() == Kind.PRE_VOTE && response.verdict() != Verdict.LED) {
@@ -189,6 +216,7 @@ final class Elections {
             termState.vote(term, organizer);
             mayBeNamedIn = term;
             context.countElectionEvent();
+            endPause();
             if (!organizer.equals(context.self())) {
                 endProbe();
                 backoff.await(organizer, context.now());
@@ -237,7 +265,7 @@ final class Elections {
         if (leader.isPresent()) {
             round = null;
             search.askLeader(leader.get());
-            context.after(timeouts.soon(), this::organize); // the voter may not know yet that the leader is gone
+            retryAfterRefusal();
         } else if (next.filter(k -> k == Kind.FIRST_VOTE && !allVotersAnswered(probe))
                         .isPresent()
                 && isYoung()) {
@@ -252,6 +280,16 @@ final class Elections {
             concludeAfter(timeouts.grace(), probe);
         } else if (probe.complete() || overdue) {
             giveUpUnlessOpening(probe);
+        }
+    }
+
+    private void retryAfterRefusal() {
+        Duration pause = backoff.refusedAsLed(context.now());
+        if (pause.isZero()) {
+            context.after(timeouts.soon(), this::organize); // the voter may not know yet that the leader is gone
+        } else {
+            nextTry.cancel();
+            nextTry.set(pause, this::retry);
         }
     }
 
@@ -289,6 +327,9 @@ final class Elections {
         Optional<BrokerId> leader = vote.wished().isPresent()
                 ? VoteRules.leader(answers, vote.wished().get())
                 : VoteRules.leader(answers);
+        if (leader.isPresent() && leader.equals(resigned)) {
+            leader = VoteRules.leader(answers, context.self());
+        }
         if (leader.isPresent() && (vote.complete() || overdue || isBestOfNewGroup(vote, leader.get()))) {
             round = null;
             announce(leader.get(), vote.term());
@@ -353,9 +394,7 @@ final class Elections {
             return;
         }
         search.askAroundLater();
-        if (context.mayElect()
-                && Quorum.isMajority(
-                        context.logState().voters(), context.peers().reachableVoters()::contains)) {
+        if (context.mayElect() && context.peers().reachesMajority()) {
             if (round == null && backoff.left(context.now()) == 0 && !awaitsFirstVoter()) {
                 organize();
             }

@@ -4,7 +4,6 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Periodic checks that idle groups need too: for a silent leader, and for the preferred leader. For the group's thread. */
 final class LeaderWatch {
@@ -53,13 +52,14 @@ final class LeaderWatch {
         commitSeen = context.logState().commit();
         if (progress == null
                 || !isReady(progress, goal)
-                || !context.options().listener().isFitToLead(preferred)) {
+                || !context.options().listener().isFitToLead(preferred)
+                || !context.options().health().mayHandBackTo(preferred)) {
             preferredSince = Long.MAX_VALUE;
         } else if (preferredSince == Long.MAX_VALUE) {
             preferredSince = context.now();
         } else if (context.now() - preferredSince >= delay.toNanos()) {
             preferredSince = Long.MAX_VALUE;
-            plannedChanges.transfer(preferred, new CompletableFuture<>());
+            plannedChanges.transfer(preferred, context.options().health().watchHandBack(preferred));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.raft.rules.Quorum;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,6 +77,10 @@ final class Peers {
             }
         }
         return reachable;
+    }
+
+    boolean reachesMajority() {
+        return Quorum.isMajority(logState.voters(), reachableVoters()::contains);
     }
 
     /** Sets the known leader; null for none. */

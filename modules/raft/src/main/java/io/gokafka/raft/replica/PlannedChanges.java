@@ -98,13 +98,22 @@ final class PlannedChanges {
     }
 
     private void advanceTransfer(LeaderState leading, Transfer now) {
-        Progress target = leading.progressOf(now.target());
         long last = context.logState().lastIndex();
-        if (target != null
-                && target.countedMatch() == last
-                && context.logState().commit() == last) {
+        if (matchOf(leading, now.target()) != last || context.logState().commit() != last) {
+            return;
+        }
+        if (context.options().health().hasSlowDisk()
+                && Quorum.isMajority(
+                        context.logState().voters(), v -> !v.equals(context.self()) && isReady(leading, v))) {
+            roles.resign();
+        } else {
             roles.beginTerm(now.target());
         }
+    }
+
+    private static long matchOf(LeaderState leading, BrokerId follower) {
+        Progress progress = leading.progressOf(follower);
+        return progress == null ? 0 : progress.countedMatch();
     }
 
     private void advanceChange(LeaderState leading, Change now) {

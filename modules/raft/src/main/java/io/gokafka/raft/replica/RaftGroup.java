@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.raft.message.RaftMessage;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One replica's role, and the transitions between roles. The group's thread owns all state; {@link RaftReplica} posts all calls to that thread. */
 final class RaftGroup implements RoleChanges {
+    /** An organiser may name a leader that reaches no majority. That leader has so long to pass its log on, so that another voter can win. */
+    private static final Duration LEAD_WITHOUT_MAJORITY = Duration.ofMillis(500);
+
     private final GroupContext context;
     private final Elections elections;
     private final PlannedChanges plannedChanges;
@@ -66,6 +70,9 @@ final class RaftGroup implements RoleChanges {
         if (now != null && now.follows(term, leader)) {
             return now;
         }
+        if (!leads() && !suspended && context.options().health().hasSlowDisk()) {
+            report(roleUnder(term, Optional.of(leader))); // clients learn the leader while the term is being stored
+        }
         context.termState().follow(term, leader);
         elections.cancel();
         now = new FollowerState(context, term, leader);
@@ -90,6 +97,15 @@ final class RaftGroup implements RoleChanges {
         reportRole();
         context.peers().votersMayHaveChanged();
         context.peers().others().forEach(begun::present);
+        if (!context.peers().reachesMajority()) {
+            context.after(LEAD_WITHOUT_MAJORITY, () -> ifLeading(term, _ -> stepDownWithoutMajority()));
+        }
+    }
+
+    private void stepDownWithoutMajority() {
+        if (!context.peers().reachesMajority()) {
+            majorityLost();
+        }
     }
 
     @Override
@@ -123,14 +139,26 @@ final class RaftGroup implements RoleChanges {
     }
 
     @Override
+    public void resign() {
+        elections.abstain();
+        giveUpLead("leadership is handed over");
+    }
+
+    @Override
     public void stepDown(String reason) {
+        if (giveUpLead(reason)) {
+            plannedChanges.fail(new ConsensusException.NotLeader(Optional.empty()));
+        }
+    }
+
+    /** Returns whether this replica has led. */
+    private boolean giveUpLead(String reason) {
         boolean led = leads() || suspended;
         following = null;
         context.termState().forgetLeader();
         context.peers().follow(null);
         endLeading(Optional.empty(), reason);
         if (led) {
-            plannedChanges.fail(new ConsensusException.NotLeader(Optional.empty()));
             context.peers()
                     .others()
                     .forEach(other -> context.transport()
@@ -140,6 +168,7 @@ final class RaftGroup implements RoleChanges {
         }
         elections.retryLater();
         reportRole();
+        return led;
     }
 
     @Override
@@ -177,6 +206,7 @@ final class RaftGroup implements RoleChanges {
         context.peers().follow(null);
         reportRole();
         List<BrokerId> inReach = context.peers().reachableVoters();
+        elections.leaderLeft(Optional.of(gone).filter(inReach::contains));
         int firstBesideTheLeader = inReach.indexOf(gone) == 0 ? 1 : 0;
         if (inReach.indexOf(context.self()) == firstBesideTheLeader) {
             elections.organize();
@@ -248,10 +278,11 @@ final class RaftGroup implements RoleChanges {
         if (leading != null) {
             return new Role.Leader(leading.term(), context.self(), leading.termStart());
         }
-        Optional<BrokerId> leader = liveLeader();
-        return context.isVoter()
-                ? new Role.Follower(context.termState().term(), leader)
-                : new Role.Learner(context.termState().term(), leader);
+        return roleUnder(context.termState().term(), liveLeader());
+    }
+
+    private Role roleUnder(long term, Optional<BrokerId> leader) {
+        return context.isVoter() ? new Role.Follower(term, leader) : new Role.Learner(term, leader);
     }
 
     /** Whether a role is {@link #currentRole}. This runs after each batch, and the generated {@code equals} of records is slow in a young broker. */
@@ -267,11 +298,14 @@ final class RaftGroup implements RoleChanges {
 
     private void reportRole() {
         if (!suspended && !isCurrent(role)) {
-            Role now = currentRole();
-            role = now;
-            context.publish().run();
-            context.options().listener().onRole(now);
+            report(currentRole());
         }
+    }
+
+    private void report(Role now) {
+        role = now;
+        context.publish().run();
+        context.options().listener().onRole(now);
     }
 
     /** Leaves the group. The other replicas may still commit the appended proposals. */

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
  * @param electionRate shared by all groups of a broker
  * @param throttle limits the copies to new replicas; shared by all groups of a broker
  * @param answerTimes shared by all groups of a broker
+ * @param health shared by all groups of a broker
  */
 public record ReplicaOptions(
         BrokerId self,
@@ -41,7 +42,8 @@ public record ReplicaOptions(
         CatchUpBudget catchUp,
         ElectionRate electionRate,
         BrokerThrottle throttle,
-        AnswerTimes answerTimes) {
+        AnswerTimes answerTimes,
+        BrokerHealth health) {
     /** For a replica whose copies have no limit. */
     public ReplicaOptions(
             BrokerId self,
@@ -70,6 +72,7 @@ public record ReplicaOptions(
                 catchUp,
                 electionRate,
                 new BrokerThrottle(self, timers),
-                new AnswerTimes());
+                new AnswerTimes(),
+                BrokerHealth.UNWATCHED);
     }
 }

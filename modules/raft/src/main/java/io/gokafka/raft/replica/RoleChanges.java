@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** Lets the parts of a replica read and change the replica's role. For the group's thread. */
 interface RoleChanges {
     /** The leader's state; null when this replica does not lead. */
-    @Nullable LeaderState leading();
+    @Nullable
+    LeaderState leading();
 
     default boolean leads() {
         return leading() != null;
@@ -44,6 +45,9 @@ interface RoleChanges {
 
     /** Gives up leadership, without a known successor. */
     void stepDown(String reason);
+
+    /** The leader lets the other voters elect a successor, without a write to its own disk. A pending transfer ends with that election. */
+    void resign();
 
     /** A vote for a new term is about to be given. */
     void voteGiven(BrokerId organizer);

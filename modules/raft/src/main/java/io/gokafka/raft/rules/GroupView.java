@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Which members of the brokers' common view a group looks at, and in what order. */
+/** Which members of the broker's view a group looks at, and in what order. */
 public final class GroupView {
     private GroupView() {}
 
@@ -15,7 +15,7 @@ public final class GroupView {
      *
      * @param replicas the group's replicas, the preferred first
      * @param self this replica
-     * @param reachable whether a broker is in the common view
+     * @param reachable whether a broker is in this broker's view
      */
     public static List<BrokerId> members(List<BrokerId> replicas, BrokerId self, Predicate<BrokerId> reachable) {
         List<BrokerId> members = new ArrayList<>(replicas.size() + 1);

@@ -40,7 +40,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * One replica on a bench: the network, the clock and the threads are the test's. Nothing runs but what {@link #run} runs, in a
  * fixed order.
  */
-final class Bench implements GroupTransport, Timers {
+final class Bench implements GroupTransport, Timers, BrokerHealth {
     static final BrokerId ME = new BrokerId("me");
     static final BrokerId B = new BrokerId("b");
     static final BrokerId C = new BrokerId("c");
@@ -74,6 +74,7 @@ final class Bench implements GroupTransport, Timers {
     List<BrokerId> shown = List.of();
     List<BrokerId> reachable = List.of(ME);
     long lastTerm;
+    boolean hasSlowDisk;
 
     /** How often a timer has given the group's thread something to do. */
     int woken;
@@ -140,7 +141,10 @@ final class Bench implements GroupTransport, Timers {
                 work::add,
                 work::add,
                 catchUp,
-                new ElectionRate(now));
+                new ElectionRate(now),
+                new BrokerThrottle(ME, this),
+                new AnswerTimes(),
+                this);
         replica = Optional.of(new RaftReplica(options, this, () -> {}));
         return this;
     }
@@ -289,6 +293,11 @@ final class Bench implements GroupTransport, Timers {
     @Override
     public void leaderIs(Optional<BrokerId> leader) {
         // no view to judge
+    }
+
+    @Override
+    public boolean hasSlowDisk() {
+        return hasSlowDisk;
     }
 
     @Override

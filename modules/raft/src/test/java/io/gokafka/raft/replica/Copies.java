@@ -199,7 +199,8 @@ final class Copies implements Timers {
                     new CatchUpBudget(CatchUpBudget.BYTES),
                     new ElectionRate(now),
                     throttleOf(self),
-                    new AnswerTimes());
+                    new AnswerTimes(),
+                    BrokerHealth.UNWATCHED);
             replica = new RaftReplica(options, this, () -> {});
         }
 

@@ -29,7 +29,7 @@ final class Cluster {
 
     private final Scheduler chance = EventLoop.current().scheduler();
     private final Network network = new Network(chance, NODES);
-    private final FailureDetector failureDetector = new FailureDetector(this);
+
     private final List<Machine> machines = new ArrayList<>();
     private final Scenario scenario;
     private final Path folder;
@@ -153,10 +153,6 @@ final class Cluster {
 
     Network network() {
         return network;
-    }
-
-    FailureDetector failureDetector() {
-        return failureDetector;
     }
 
     Scenario scenario() {

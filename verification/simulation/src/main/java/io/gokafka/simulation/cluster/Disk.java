@@ -16,6 +16,7 @@ import io.gokafka.simulation.runtime.Waits;
 import io.gokafka.simulation.world.Scheduler;
 import io.gokafka.tck.storage.InMemoryStorageProvider;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -30,6 +31,7 @@ final class Disk {
     private InMemoryStorageProvider memory = new InMemoryStorageProvider();
     private int crashes;
     private boolean slow;
+    private long delayNanos;
     private boolean full;
     private boolean stalled;
     private String name = "disk";
@@ -67,8 +69,11 @@ final class Disk {
         stalled = now;
     }
 
-    /** Returns when the disk is not stalled. */
+    /** Returns when the disk is not stalled, after the delay of a sync. */
     void awaitAnswer() {
+        if (delayNanos > 0) {
+            Waits.exactly(delayNanos);
+        }
         while (stalled) {
             Waits.exactly(SLOW_SYNC_NANOS);
         }
@@ -80,6 +85,11 @@ final class Disk {
 
     void slow(boolean now) {
         slow = now;
+    }
+
+    /** Makes each sync so much longer. */
+    void delaySyncs(Duration delay) {
+        delayNanos = delay.toNanos();
     }
 
     void full(boolean now) {

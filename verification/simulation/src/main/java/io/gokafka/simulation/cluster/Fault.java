@@ -14,6 +14,8 @@ enum Fault {
     PAUSE_FOLLOWERS,
     /** One broker cannot reach the others, in one direction or in both. Clients still reach the broker. */
     ISOLATE,
+    /** One link between two brokers is broken, in one direction or in both. */
+    BROKEN_LINK,
     /** Messages are lost and delayed on all links. */
     BAD_NETWORK,
     /** Requests of clients arrive seconds late. */

@@ -101,6 +101,7 @@ final class Faults {
             case PAUSE -> during(pause(List.of(machine)));
             case PAUSE_FOLLOWERS -> during(pause(followersOf(machine)));
             case ISOLATE -> during(isolate(List.of(machine), chance.below(3) == 0));
+            case BROKEN_LINK -> during(breakLink(machine, cluster.any(cluster.machines(Machine.Duty.MEMBER))));
             case BAD_NETWORK -> {
                 cluster.network().disturb(false);
                 during(cluster.network()::calm);
@@ -160,26 +161,22 @@ final class Faults {
                 .toList();
     }
 
-    /** This method and the next two return what ends the fault. */
+    /** This method and the next three return what ends the fault. */
     private static Runnable crash(List<Machine> machines) {
         machines.forEach(Machine::crash);
         return () -> machines.forEach(Machine::start);
     }
 
-    private Runnable pause(List<Machine> machines) {
+    static Runnable pause(List<Machine> machines) {
         List<SimulatedProcess> processes = machines.stream()
                 .flatMap(machine -> machine.running().stream())
                 .map(BrokerProcess::process)
                 .toList();
         processes.forEach(SimulatedProcess::pause);
-        cluster.failureDetector().silenceBegins();
-        return () -> {
-            processes.forEach(SimulatedProcess::resume);
-            cluster.failureDetector().changed();
-        };
+        return () -> processes.forEach(SimulatedProcess::resume);
     }
 
-    private Runnable isolate(List<Machine> machines, boolean oneWay) {
+    Runnable isolate(List<Machine> machines, boolean oneWay) {
         cuts++;
         for (Machine inside : machines) {
             for (Machine outside : cluster.machines()) {
@@ -191,13 +188,22 @@ final class Faults {
                 }
             }
         }
-        cluster.failureDetector().silenceBegins();
-        return () -> {
-            if (--cuts == 0) {
-                cluster.network().joinAll();
-                cluster.failureDetector().changed();
-            }
-        };
+        return this::endCut;
+    }
+
+    Runnable breakLink(Machine one, Machine other) {
+        cuts++;
+        cluster.network().cutOneWay(one.node(), other.node());
+        if (chance.below(2) == 0) {
+            cluster.network().cutOneWay(other.node(), one.node());
+        }
+        return this::endCut;
+    }
+
+    private void endCut() {
+        if (--cuts == 0) {
+            cluster.network().joinAll();
+        }
     }
 
     private void restart(Machine machine) throws InterruptedException {

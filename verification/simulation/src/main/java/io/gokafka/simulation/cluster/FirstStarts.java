@@ -70,14 +70,12 @@ final class FirstStarts {
             case 1 -> process.ifPresent(SimulatedProcess::pause);
             default -> cluster.network().cut(machine.node(), other.node());
         }
-        cluster.failureDetector().silenceBegins();
         sleepUpTo(LONGEST_FAULT_MILLIS);
         switch (kind) {
             case 0 -> machine.start();
             case 1 -> process.ifPresent(SimulatedProcess::resume);
             default -> cluster.network().joinAll();
         }
-        cluster.failureDetector().changed();
     }
 
     private void loseDisk() throws InterruptedException {

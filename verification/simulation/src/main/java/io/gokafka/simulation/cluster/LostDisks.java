@@ -204,11 +204,9 @@ final class LostDisks {
 
     private void isolate(Machine machine) {
         cluster.machines().forEach(other -> cluster.network().cut(machine.node(), other.node()));
-        cluster.failureDetector().silenceBegins();
     }
 
     private void heal() {
         cluster.network().joinAll();
-        cluster.failureDetector().changed();
     }
 }

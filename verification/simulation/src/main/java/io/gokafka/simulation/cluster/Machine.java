@@ -189,7 +189,6 @@ final class Machine {
             running = null;
             ended.process().kill();
             disk.crash();
-            cluster.failureDetector().changed();
         }
     }
 

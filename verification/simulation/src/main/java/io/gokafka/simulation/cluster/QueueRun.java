@@ -17,29 +17,28 @@ public final class QueueRun extends BrokersRun {
     private static final Faults.Aim AIM = new Faults.Aim(
             List.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE, ApiKeys.SHARE_ACKNOWLEDGE), Duration.ofMillis(800));
 
+    static final Map<String, String> SETTINGS = Map.of(
+            "founding-wait",
+            "0ms",
+            "share-topic-partitions",
+            "1",
+            "offsets-topic-partitions",
+            "1",
+            "transactions-topic-partitions",
+            "1",
+            "group-share-session-timeout",
+            "3s",
+            "group-share-heartbeat-interval",
+            "500ms",
+            "group-share-min-record-lock-duration",
+            "100ms");
+
     /** For the class loader. */
     public QueueRun() {}
 
     @Override
     Scenario scenario(Scheduler chance) {
-        return Scenario.of(chance)
-                .with(
-                        chance.below(4) == 0 ? 4 : 3,
-                        Map.of(
-                                "founding-wait",
-                                "0ms",
-                                "share-topic-partitions",
-                                "1",
-                                "offsets-topic-partitions",
-                                "1",
-                                "transactions-topic-partitions",
-                                "1",
-                                "group-share-session-timeout",
-                                "3s",
-                                "group-share-heartbeat-interval",
-                                "500ms",
-                                "group-share-min-record-lock-duration",
-                                "100ms"));
+        return Scenario.of(chance).with(chance.below(4) == 0 ? 4 : 3, SETTINGS);
     }
 
     @Override

@@ -120,6 +120,11 @@ final class QueueWorkload {
         workers.forEach(worker -> worker.start(WORKERS_PAUSE));
     }
 
+    /** Each list is served when one of its applications is. */
+    List<List<Application>> services() {
+        return List.of(List.of(writers.getFirst()), List.of(writers.getLast()), workers);
+    }
+
     /** Stops the writers, lets the workers finish all records, and checks the rules. */
     void finish(Operator operator) throws InterruptedException {
         writers.forEach(Application::beCareful);

@@ -43,6 +43,26 @@ final class Replicas {
                 .toList();
     }
 
+    /** The groups that a broker leads. */
+    List<LogId> ledBy(BrokerId broker) {
+        return groups.entrySet().stream()
+                .filter(group -> Stream.ofNullable(group.getValue().get(broker))
+                        .anyMatch(replica -> replica.status().isLeader()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** A group in which two replicas call themselves the leader. */
+    Optional<LogId> ledTwice() {
+        return groups.entrySet().stream()
+                .filter(group -> group.getValue().values().stream()
+                                .filter(replica -> replica.status().isLeader())
+                                .count()
+                        > 1)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
     /** Whether each group has three voters or more by the view of each of its replicas, and each voter runs and has a vote on its disk. The coordinators' topics count before they exist. */
     boolean surviveALostDisk() {
         return fewestVoters >= SAFE_VOTERS

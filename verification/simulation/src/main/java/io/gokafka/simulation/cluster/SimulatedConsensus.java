@@ -3,6 +3,7 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
+import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
@@ -13,6 +14,7 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.health.PeerMonitor;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerThrottle;
@@ -27,12 +29,14 @@ import io.gokafka.simulation.runtime.Story;
 import io.gokafka.simulation.world.GroupViews;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -55,7 +59,8 @@ final class SimulatedConsensus implements Consensus, Timers {
     private final ElectionRate electionRate = new ElectionRate(System.nanoTime());
     private Set<BrokerId> peers;
     private Map<BrokerId, SimulatedConsensus> view;
-    private Consumer<Set<BrokerId>> listener = _ -> {};
+    private final List<Consumer<Set<BrokerId>>> listeners = new ArrayList<>();
+    private final SimulatedPeers links;
     private Set<UUID> fenced = Set.of();
     private long rounds;
     private boolean isIsolated;
@@ -67,13 +72,15 @@ final class SimulatedConsensus implements Consensus, Timers {
         throttle = new BrokerThrottle(context.self(), this);
         peers = context.peers().keySet();
         view = Map.of(context.self(), this);
+        links = new SimulatedPeers(broker, context.self(), this);
+        monitor().members(peers);
     }
 
     static SimulatedConsensus start(BrokerProcess broker, ConsensusContext context, RaftSettings settings) {
         SimulatedConsensus consensus = new SimulatedConsensus(broker, context, settings);
         broker.cluster().consensusStarts(context);
         broker.consensus = Optional.of(consensus);
-        broker.cluster().failureDetector().changed();
+        consensus.links.start();
         consensus.after(HOUSEKEEPING, consensus::housekeep);
         return consensus;
     }
@@ -98,7 +105,8 @@ final class SimulatedConsensus implements Consensus, Timers {
                 catchUp,
                 electionRate,
                 throttle,
-                answerTimes));
+                answerTimes,
+                monitor()));
         groups.put(spec.id(), group);
         group.views.changed(Map.copyOf(view));
         return group.replica;
@@ -126,38 +134,70 @@ final class SimulatedConsensus implements Consensus, Timers {
         return peers.contains(other);
     }
 
-    /** Whether the other broker can be in this broker's view: it is not fenced, and is no second process with this broker's name. */
+    BrokerId self() {
+        return context.self();
+    }
+
+    PeerMonitor<SimulatedConsensus> monitor() {
+        return links.monitor();
+    }
+
+    /** Whether the other broker is not fenced. */
     boolean admits(SimulatedConsensus other) {
-        return equals(other)
-                || (!isIsolated
-                        && !other.isIsolated
-                        && !other.context.self().equals(context.self())
-                        && other.context.directory().filter(fenced::contains).isEmpty());
+        return other.context.directory().filter(fenced::contains).isEmpty();
+    }
+
+    /** A second process never displaces a living one. A process whose machine runs a later process is dead. */
+    SimulatedConsensus chooseProcess(SimulatedConsensus earlier, SimulatedConsensus later) {
+        return view.containsValue(later) || earlier.broker.machine().equals(later.broker.machine()) ? later : earlier;
+    }
+
+    /** Sends a packet, whose task runs in the target's process. */
+    void transmit(SimulatedConsensus target, Runnable arrival) {
+        broker.cluster().send(broker.machine().node(), target.broker.machine().node(), target.broker.process(), () -> {
+            if (!isIsolated && !target.isIsolated) {
+                target.monitor().heard(this);
+                arrival.run();
+            }
+        });
     }
 
     @Override
     public void fence(Set<UUID> directories) {
         fenced = directories;
-        Map<BrokerId, SimulatedConsensus> admitted = new LinkedHashMap<>(view);
-        admitted.values().removeIf(other -> !admits(other));
-        see(admitted);
+        monitor().refresh();
     }
 
     @Override
     public boolean isolate(boolean now) {
         isIsolated = now;
-        broker.cluster().failureDetector().silenceBegins();
         return true;
     }
 
-    /** The failure detector has a new view. */
-    void see(Map<BrokerId, SimulatedConsensus> reachable) {
+    /** Takes the other brokers of a new view. */
+    void see(Map<BrokerId, SimulatedConsensus> others) {
+        Map<BrokerId, SimulatedConsensus> reachable = new TreeMap<>(others);
+        reachable.put(self(), this);
         if (!reachable.equals(view)) {
             view = reachable;
             Story.tell(() -> "sees " + reachable.keySet());
             groups.values().forEach(group -> group.views.changed(Map.copyOf(reachable)));
-            listener.accept(reachable.keySet());
         }
+    }
+
+    void tellListeners() {
+        Story.tell(() -> health().toString());
+        listeners.forEach(listener -> listener.accept(view.keySet()));
+    }
+
+    @Override
+    public ClusterHealth health() {
+        return monitor().health();
+    }
+
+    @Override
+    public void reportDiskWait(Duration wait) {
+        monitor().reportDiskWait(wait);
     }
 
     /** The open replicas. */
@@ -179,7 +219,7 @@ final class SimulatedConsensus implements Consensus, Timers {
     @Override
     public void updatePeers(Map<BrokerId, HostPort> now) {
         peers = now.keySet();
-        broker.cluster().failureDetector().changed();
+        monitor().members(peers);
     }
 
     @Override
@@ -189,7 +229,7 @@ final class SimulatedConsensus implements Consensus, Timers {
 
     @Override
     public void onReachableChange(Consumer<Set<BrokerId>> now) {
-        listener = now;
+        listeners.add(now);
     }
 
     @Override
@@ -212,12 +252,12 @@ final class SimulatedConsensus implements Consensus, Timers {
         broker.consensus = Optional.empty();
         List.copyOf(groups.values()).forEach(group -> group.replica.close());
         loop.sendAll();
-        broker.cluster().failureDetector().changed();
+        monitor().stop();
     }
 
     private void received(SimulatedConsensus sender, LogId id, RaftMessage message, byte[] payload) {
         Group group = groups.get(id);
-        if (group != null && !isIsolated && !sender.isIsolated && sender.equals(view.get(sender.context.self()))) {
+        if (group != null && sender.equals(view.get(sender.context.self()))) {
             group.replica.received(sender.context.self(), message, ByteBuffer.wrap(payload));
         }
     }
@@ -244,12 +284,7 @@ final class SimulatedConsensus implements Consensus, Timers {
             SimulatedConsensus target = view.get(to);
             if (target != null) {
                 byte[] copy = Arrays.copyOfRange(payload, offset, offset + length);
-                loop.send(() -> broker.cluster()
-                        .send(
-                                broker.machine().node(),
-                                target.broker.machine().node(),
-                                target.broker.process(),
-                                () -> target.received(SimulatedConsensus.this, id, message, copy)));
+                loop.send(() -> transmit(target, () -> target.received(SimulatedConsensus.this, id, message, copy)));
             }
         }
 

@@ -107,6 +107,11 @@ final class Workload {
                 .map(each -> each + " does not get its answers"));
     }
 
+    /** Each list is served when one of its applications is. */
+    List<List<Application>> services() {
+        return services;
+    }
+
     List<Application> applications() {
         return services.stream().flatMap(List::stream).toList();
     }
@@ -120,7 +125,7 @@ final class Workload {
                 .findFirst();
     }
 
-    private static long successes(List<Application> applications) {
+    static long successes(List<Application> applications) {
         return applications.stream().mapToLong(Application::successes).sum();
     }
 

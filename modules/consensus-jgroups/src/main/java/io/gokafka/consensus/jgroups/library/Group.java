@@ -39,6 +39,9 @@ final class Group {
         Condition newCondition();
     }
 
+    /** An organiser may name a leader that reaches no majority. That leader has so long to pass its log on, so that another voter can win. */
+    private static final int TICKS_WITHOUT_MAJORITY = 3;
+
     private final Shared shared;
     private final GroupSpec spec;
     private final ReplicaListener listener;
@@ -57,6 +60,8 @@ final class Group {
 
     private List<BrokerId> votersInView = List.of();
     private long views;
+    private boolean reachesMajority;
+    private int ticksWithoutMajority;
 
     /** The term that this replica leads now, or 0. */
     private long leadingTerm;
@@ -109,7 +114,8 @@ final class Group {
         election.viewChanged(view);
         election.wake();
         search.askSoon();
-        if (raft.isLeader() && !Quorum.isMajority(votersInView, network.reachable()::contains)) {
+        reachesMajority = Quorum.isMajority(votersInView, network.reachable()::contains);
+        if (raft.isLeader() && !reachesMajority) {
             raft.setLeaderAndTerm(null);
         }
         observe();
@@ -129,6 +135,15 @@ final class Group {
 
     void forgetLeader() {
         raft.setLeaderAndTerm(null);
+    }
+
+    /** The leader lets the other voters elect a successor, without a write to its own disk. */
+    void resign() {
+        search.abstain();
+        forgetLeader();
+        observe();
+        publish();
+        failWaiting();
     }
 
     /** Follows what the library has done to the role and the log. To be called after each call of the library. */
@@ -172,6 +187,9 @@ final class Group {
 
     /** Does all that is due after a batch of events. */
     void settle() {
+        if (ledSince == 0 && leader().isPresent() && shared.health().hasSlowDisk()) {
+            publishRole(role()); // clients learn the leader while the term is being stored
+        }
         outbox.flush();
         if (leader().filter(leader -> !isAddressOf(leader, raft.leader())).isPresent()) {
             forgetLeader(); // its broker has left the view, or was restarted
@@ -196,6 +214,9 @@ final class Group {
 
     private void lead() {
         plans.lead();
+        if (leadingTerm == 0) {
+            return; // the leader has resigned
+        }
         if (proposals.hasWaiting() && !plans.holdsProposals()) {
             proposals.append(ledSince);
             log.flush(); // the followers sync meanwhile, and their answers wait in the mailbox
@@ -226,14 +247,18 @@ final class Group {
             followers.resign().forEach(replica -> outbox.send(replica, standing(false)));
         }
         Role role = role();
+        publishRole(role);
+        publishCommit();
+        plans.settle(role);
+    }
+
+    private void publishRole(Role role) {
         status = new GroupStatus(
                 role, log.voters(), status.commitIndex(), status.highWatermark(), followers.matchIndexes());
         if (!role.equals(toldRole)) {
             toldRole = role;
             listener.onRole(role);
         }
-        publishCommit();
-        plans.settle(role);
     }
 
     private void publishCommit() {
@@ -259,11 +284,16 @@ final class Group {
         refill.tick();
         confirmations.tick();
         followers.tick();
+        ticksWithoutMajority = leadingTerm != 0 && !reachesMajority ? ticksWithoutMajority + 1 : 0;
+        if (ticksWithoutMajority > TICKS_WITHOUT_MAJORITY) {
+            forgetLeader();
+        }
     }
 
     /** An idle group needs no timer. */
     boolean needsTick() {
         return raft.leader() == null
+                || (leadingTerm != 0 && !reachesMajority)
                 || log.isBlank()
                 || followers.needsTick()
                 || confirmations.needsTick()
@@ -297,8 +327,8 @@ final class Group {
                 raft.currentTerm(),
                 wantsAnswer,
                 election.isOrganising() ? Optional.of(self()) : leader(),
-                log.voters().contains(self()),
-                log.isBlank(),
+                log.voters().contains(self()) && reachesMajority,
+                log.isBlank() || search.abstains(),
                 mayBegin(),
                 log.bounds().lastTerm());
     }

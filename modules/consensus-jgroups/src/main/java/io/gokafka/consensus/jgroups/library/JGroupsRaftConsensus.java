@@ -9,26 +9,22 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.consensus.jgroups.stack.ChannelConsensus;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
+import io.gokafka.consensus.jgroups.stack.SystemTimers;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.replica.CatchUpBudget;
-import io.gokafka.raft.replica.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One broker's channel and its groups. Safe for use by several threads. */
-final class JGroupsRaftConsensus extends ChannelConsensus implements Timers {
-    private static final long CHECK_LEADERS_SECONDS = 10;
+final class JGroupsRaftConsensus extends ChannelConsensus {
+    private static final Duration CHECK_LEADERS = Duration.ofSeconds(10);
 
     private final Shared shared;
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("consensus-timer").factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final SystemTimers timers = new SystemTimers("consensus-timer");
     private final Map<LogId, LibraryReplica> groups = new ConcurrentHashMap<>();
     private boolean closed;
 
@@ -39,16 +35,13 @@ final class JGroupsRaftConsensus extends ChannelConsensus implements Timers {
                 context.self(),
                 context.durability(),
                 settings,
-                this,
+                timers,
                 task -> threads.newThread(task).start(),
                 channel.electionRate(),
                 new CatchUpBudget(CatchUpBudget.BYTES),
-                new AtomicLong());
-        var _ = timer.scheduleWithFixedDelay(
-                () -> groups.values().forEach(LibraryReplica::checkLeader),
-                CHECK_LEADERS_SECONDS,
-                CHECK_LEADERS_SECONDS,
-                TimeUnit.SECONDS);
+                new AtomicLong(),
+                channel.monitor());
+        timers.every(CHECK_LEADERS, () -> groups.values().forEach(LibraryReplica::checkLeader));
     }
 
     @Override
@@ -72,27 +65,12 @@ final class JGroupsRaftConsensus extends ChannelConsensus implements Timers {
     }
 
     @Override
-    public long nanos() {
-        return System.nanoTime();
-    }
-
-    @Override
-    public long wallMillis() {
-        return System.currentTimeMillis();
-    }
-
-    @Override
-    public void after(Duration delay, Runnable task) {
-        var _ = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
-    @Override
     public void close() {
         synchronized (groups) {
             closed = true;
         }
         List.copyOf(groups.values()).forEach(LibraryReplica::close);
         channel.close();
-        timer.shutdownNow();
+        timers.close();
     }
 }

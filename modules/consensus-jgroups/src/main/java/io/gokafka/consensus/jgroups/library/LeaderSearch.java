@@ -5,6 +5,7 @@ import io.gokafka.raft.rules.Quorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,7 @@ final class LeaderSearch {
     private long askedAt;
     private long askAgainAt;
     private long quietUntil;
+    private long abstainsUntil;
     private int unansweredChecks;
 
     LeaderSearch(Group group) {
@@ -41,6 +43,7 @@ final class LeaderSearch {
         openedAt = group.now();
         askAgainAt = openedAt;
         quietUntil = openedAt;
+        abstainsUntil = openedAt;
     }
 
     /**
@@ -75,7 +78,7 @@ final class LeaderSearch {
         }
         if (Quorum.isMajority(voters, willVote::contains)) {
             return self.equals(organiser)
-                    ? Optional.of(new GuardedElection.Round(willVote, voters, false))
+                    ? Optional.of(new GuardedElection.Round(willVote, ableFirst(voters, standings), false))
                     : Optional.empty();
         }
         // A voter that has lost its disk looks new. While only a minority has, another voter remembers the group.
@@ -85,6 +88,23 @@ final class LeaderSearch {
         return isNew && answered.getFirst().equals(self)
                 ? Optional.of(new GuardedElection.Round(Set.copyOf(answered), voters, true))
                 : Optional.empty();
+    }
+
+    /** A voter that reaches no majority wins no tie. */
+    private static List<BrokerId> ableFirst(List<BrokerId> voters, Map<BrokerId, Note.Standing> standings) {
+        return voters.stream()
+                .sorted(Comparator.comparing(voter ->
+                        standings.containsKey(voter) && !standings.get(voter).voter()))
+                .toList();
+    }
+
+    /** Neither votes nor organises for the time of one election, because a vote would wait for this replica's slow disk. */
+    void abstain() {
+        abstainsUntil = group.now() + 3 * voteTimeout();
+    }
+
+    boolean abstains() {
+        return abstainsUntil - group.now() > 0;
     }
 
     /** The view has changed, so earlier answers say little. */

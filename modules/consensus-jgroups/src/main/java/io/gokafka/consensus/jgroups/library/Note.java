@@ -26,8 +26,8 @@ sealed interface Note {
      *
      * @param wantsAnswer whether the receiver shall answer with its own standing; a leader also sends its log to who asks
      * @param leader the leader that the replica can reach, or the replica itself while it organises an election
-     * @param voter whether the replica is a voter by its own log
-     * @param blank whether the replica has no stored vote
+     * @param voter whether the replica is a voter by its own log, and reaches a majority of those voters
+     * @param blank whether the replica gives no vote: it has no stored vote, or has just resigned
      * @param mayBegin whether the replica knows of no entry of the group
      * @param lastTerm the term of its last entry
      */

@@ -109,8 +109,13 @@ final class PlannedTerms {
 
     private void handOver(BrokerId target) {
         holdsProposals = group.followers().keepsUp(target);
-        if (group.followers().hasAll(target)) {
+        if (!group.followers().hasAll(target)) {
+            return;
+        }
+        if (!group.shared().health().hasSlowDisk() || !Quorum.isMajority(log.voters(), group.followers()::keepsUp)) {
             elect(target, log.voters());
+        } else if (log.commitIndex() == log.lastAppended()) {
+            group.resign();
         }
     }
 
@@ -138,6 +143,7 @@ final class PlannedTerms {
     private void rebalance() {
         if (!wantsRebalance()
                 || !group.listener().isFitToLead(log.voters().getFirst())
+                || !group.shared().health().mayHandBackTo(log.voters().getFirst())
                 || !group.followers().counts(log.voters().getFirst())) {
             rebalanceAt = 0;
         } else if (rebalanceAt == 0) {
@@ -146,7 +152,9 @@ final class PlannedTerms {
         } else if (group.now() - rebalanceAt >= 0
                 && group.followers().keepsUp(log.voters().getFirst())) {
             rebalanceAt = 0;
-            transfer(log.voters().getFirst(), new CompletableFuture<>());
+            transfer(
+                    log.voters().getFirst(),
+                    group.shared().health().watchHandBack(log.voters().getFirst()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.gokafka.consensus.jgroups.library;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.replica.BrokerHealth;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.Timers;
@@ -24,7 +25,8 @@ record Shared(
         Executor threads,
         ElectionRate electionRate,
         CatchUpBudget inFlight,
-        AtomicLong catchUpBytes) {
+        AtomicLong catchUpBytes,
+        BrokerHealth health) {
     /** Nanoseconds that an election waits for answers. Answers come later while many groups elect. */
     long voteTimeout() {
         return settings.voteTimeout().toNanos() * (electionRate.isHigh(timers.nanos()) ? 4 : 1);

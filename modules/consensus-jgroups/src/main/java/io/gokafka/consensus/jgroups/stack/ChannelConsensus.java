@@ -2,7 +2,9 @@ package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -35,6 +37,16 @@ public abstract class ChannelConsensus implements Consensus {
     @Override
     public Set<BrokerId> reachable() {
         return channel.reachable();
+    }
+
+    @Override
+    public ClusterHealth health() {
+        return channel.monitor().health();
+    }
+
+    @Override
+    public void reportDiskWait(Duration wait) {
+        channel.monitor().reportDiskWait(wait);
     }
 
     @Override

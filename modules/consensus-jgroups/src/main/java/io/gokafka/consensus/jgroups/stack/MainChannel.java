@@ -5,35 +5,36 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.consensus.jgroups.JGroupsSettings;
+import io.gokafka.raft.health.Heartbeat;
+import io.gokafka.raft.health.PeerMonitor;
 import io.gokafka.raft.replica.ElectionRate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.stack.Protocol;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's one JGroups channel: TCP on the replication address and nothing else, an explicit list of peers, no multicast,
- * no diagnostics port. A peer is taken for dead when its connection is closed and it does not answer any more, or when it was
- * silent for a while.
+ * no diagnostics port. A {@link PeerMonitor} decides which peers are reachable. JGroups has one view for the whole cluster, which cannot
+ * describe a broken link; that view decides only about peers of versions without heartbeats.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
@@ -47,16 +48,18 @@ public final class MainChannel implements AutoCloseable {
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final Map<String, SubView> subViews = new ConcurrentHashMap<>();
     private volatile Set<BrokerId> reachable;
-    private volatile Consumer<Set<BrokerId>> listener = r -> {};
+    private final List<Consumer<Set<BrokerId>>> listeners = new CopyOnWriteArrayList<>();
+    private final SystemTimers timers = new SystemTimers("peer-heartbeats");
+    private final PeerMonitor<Address> monitor;
+    private final HeartbeatProtocol heartbeats;
+    private final Address process;
+    private volatile Set<UUID> fenced = Set.of();
 
-    /** Orders new views and changes of {@link #fenced}. */
-    private final ReentrantLock viewLock = new ReentrantLock();
+    /** The members of JGroups' view. */
+    private volatile List<Address> common = List.of();
 
-    private Set<UUID> fenced = Set.of();
-    private @Nullable View latest;
-
-    /** The latest view, as {@link #admit} leaves it. */
-    private volatile @Nullable View admitted;
+    /** What the groups see. Changes under the monitor's lock. */
+    private volatile View admitted;
 
     private MainChannel(
             BrokerId self,
@@ -82,8 +85,12 @@ public final class MainChannel implements AutoCloseable {
         channel = new JChannel(BrokerStack.protocols(transport, discovery, settings));
         forks = channel.getProtocolStack().findProtocol(GroupForks.class);
         channel.setName(self.value());
-        channel.addAddressGenerator(
-                () -> directory.map(id -> RaftIds.newAddress(self, id)).orElseGet(() -> RaftIds.newAddress(self)));
+        process = directory.map(id -> RaftIds.newAddress(self, id)).orElseGet(() -> RaftIds.newAddress(self));
+        channel.addAddressGenerator(() -> process);
+        admitted = View.create(process, 0, process);
+        monitor = new PeerMonitor<>(self, settings.failureTimeout(), settings.verifyTimeout(), timers, new Links());
+        heartbeats = new HeartbeatProtocol(self, monitor);
+        transport.events(heartbeats);
         channel.setReceiver(new Views());
     }
 
@@ -151,7 +158,7 @@ public final class MainChannel implements AutoCloseable {
         CountDownLatch bound = main.discovery.bound();
         while (!bound.await(5, TimeUnit.MILLISECONDS)) {
             if (main.joined.isCompletedExceptionally()) {
-                main.channel.close();
+                main.close();
                 Throwable cause = main.joined.exceptionNow();
                 throw cause instanceof Exception e ? e : new IllegalStateException(cause);
             }
@@ -168,6 +175,8 @@ public final class MainChannel implements AutoCloseable {
         try {
             addresses.lookUpFirst();
             channel.connect(clusterId);
+            forks.add(HeartbeatProtocol.FORK, List.of(heartbeats));
+            monitor.start();
             joined.complete(null);
         } catch (Throwable e) {
             joined.completeExceptionally(e);
@@ -184,21 +193,13 @@ public final class MainChannel implements AutoCloseable {
         Map<BrokerId, HostPort> others = new HashMap<>(peers);
         others.remove(self);
         addresses.peers(others);
+        monitor.members(peers.keySet());
     }
 
     /** Hides the brokers that run on these data directories from all groups. */
     public void fence(Set<UUID> directories) {
-        viewLock.lock();
-        try {
-            fenced = Set.copyOf(directories);
-            View before = admitted;
-            View all = latest;
-            if (before != null && all != null && !admit(all).getMembers().equals(before.getMembers())) {
-                show(admit(all), SubView::replace);
-            }
-        } finally {
-            viewLock.unlock();
-        }
+        fenced = Set.copyOf(directories);
+        monitor.refresh();
     }
 
     /** Drops all messages to and from other brokers, or ends that. */
@@ -206,39 +207,36 @@ public final class MainChannel implements AutoCloseable {
         transport.isolate(isIsolated);
     }
 
-    /** A view without fenced members, and with one process for each broker. */
-    private View admit(View view) {
-        Map<BrokerId, Address> processes = new HashMap<>();
-        for (Address member : view.getMembersRaw()) {
-            if (member.equals(channel.getAddress()) || !RaftIds.runsOnAny(member, fenced)) {
-                RaftIds.brokerOf(member).ifPresent(broker -> processes.merge(broker, member, this::chooseProcess));
-            }
-        }
-        List<Address> members =
-                view.getMembers().stream().filter(processes::containsValue).toList();
-        return members.size() == view.size() ? view : new View(view.getViewId(), members);
+    /** The heartbeats, and what follows from them. */
+    public PeerMonitor<Address> monitor() {
+        return monitor;
+    }
+
+    /** One process for each other broker, without fenced processes. */
+    private Map<BrokerId, Address> admit(List<Address> linked) {
+        Map<BrokerId, Address> processes = new TreeMap<>();
+        Stream.concat(common.stream().filter(member -> !RaftIds.hasHeartbeats(member)), linked.stream())
+                .filter(peer -> !RaftIds.runsOnAny(peer, fenced))
+                .forEach(peer ->
+                        RaftIds.brokerOf(peer).ifPresent(broker -> processes.merge(broker, peer, this::chooseProcess)));
+        processes.remove(self);
+        return processes;
     }
 
     /** A second process never displaces a living one. A process whose socket address a later process has is dead. */
     private Address chooseProcess(Address earlier, Address later) {
-        if (earlier.equals(channel.getAddress()) || later.equals(channel.getAddress())) {
-            return channel.getAddress();
-        }
-        View before = admitted;
-        boolean laterCounts = before != null && before.containsMember(later);
-        return laterCounts || transport.haveSameSocketAddress(earlier, later) ? later : earlier;
+        return admitted.containsMember(later) || transport.haveSameSocketAddress(earlier, later) ? later : earlier;
     }
 
-    private void show(View view, BiConsumer<SubView, View> telling) {
-        admitted = view;
-        subViews.values().forEach(subView -> telling.accept(subView, view));
-        Set<BrokerId> now = new HashSet<>(Set.of(self));
-        for (Address address : view.getMembersRaw()) {
-            RaftIds.brokerOf(address).ifPresent(now::add);
-        }
-        if (!now.equals(reachable)) {
-            reachable = Set.copyOf(now);
-            listener.accept(reachable);
+    private void showToGroups(Map<BrokerId, Address> others) {
+        Map<BrokerId, Address> all = new TreeMap<>(others);
+        all.put(self, process);
+        List<Address> members = List.copyOf(all.values());
+        if (!members.equals(admitted.getMembers())) {
+            View view = new View(process, admitted.getViewId().getId() + 1, members);
+            admitted = view;
+            subViews.values().forEach(subView -> subView.offer(view));
+            reachable = Set.copyOf(all.keySet());
         }
     }
 
@@ -250,20 +248,17 @@ public final class MainChannel implements AutoCloseable {
     /** Which messages a broker understands, see {@link RaftIds#WIRE_VERSION}; empty when it is out of reach. */
     public OptionalInt wireVersionOf(BrokerId broker) {
         OptionalInt version = OptionalInt.empty();
-        View view = admitted;
-        if (view != null) {
-            for (Address address : view.getMembersRaw()) {
-                if (RaftIds.brokerOf(address).filter(broker::equals).isPresent()) {
-                    version = RaftIds.wireVersionOf(address);
-                }
+        for (Address address : admitted.getMembersRaw()) {
+            if (RaftIds.brokerOf(address).filter(broker::equals).isPresent()) {
+                version = RaftIds.wireVersionOf(address);
             }
         }
         return version;
     }
 
-    /** Sets who is told when that changes. */
+    /** Adds a listener for changes of the reachable brokers and of the cluster's health. */
     public void onReachableChange(Consumer<Set<BrokerId>> listener) {
-        this.listener = listener;
+        listeners.add(listener);
     }
 
     /** Is shared by the groups, which count their elections, and the transport, which lets their messages share packets. */
@@ -282,10 +277,7 @@ public final class MainChannel implements AutoCloseable {
         protocols.addFirst(subView);
         forks.add(group, protocols);
         subViews.put(group, subView); // before the view is asked for: a later one comes to it by this
-        View now = admitted;
-        if (now != null) {
-            subView.offer(now);
-        }
+        subView.offer(admitted);
     }
 
     /** Disconnects a group. */
@@ -296,19 +288,41 @@ public final class MainChannel implements AutoCloseable {
 
     @Override
     public void close() {
+        monitor.stop();
+        timers.close();
         channel.close();
     }
 
     private final class Views implements Receiver {
         @Override
         public void viewAccepted(View view) {
-            viewLock.lock();
-            try {
-                latest = view;
-                show(admit(view), SubView::offer);
-            } finally {
-                viewLock.unlock();
-            }
+            common = view.getMembers();
+            common.forEach(heartbeats::met);
+            monitor.refresh();
+        }
+    }
+
+    private final class Links implements PeerMonitor.Port<Address> {
+        @Override
+        public void send(Address to, Heartbeat heartbeat) {
+            heartbeats.send(to, heartbeat);
+        }
+
+        @Override
+        public void disconnect(Address silent) {
+            transport.disconnect(silent);
+        }
+
+        @Override
+        public Map<BrokerId, Address> show(List<Address> linked) {
+            Map<BrokerId, Address> others = admit(linked);
+            showToGroups(others);
+            return others;
+        }
+
+        @Override
+        public void changed() {
+            listeners.forEach(listener -> listener.accept(reachable));
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.raft.replica.ElectionRate;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.Message;
-import org.jgroups.PhysicalAddress;
+import org.jgroups.NullAddress;
 import org.jgroups.protocols.PerDestinationBundler;
 import org.jgroups.util.ByteArrayDataOutputStream;
 
@@ -60,13 +60,14 @@ final class PeerBundler extends PerDestinationBundler {
         return bytes < LARGE_BYTES && elections.isHigh(now) ? PAUSE_NANOS : 0;
     }
 
-    /** Gives up all physical addresses but these. */
-    void retain(Collection<PhysicalAddress> asked) {
-        List<Address> givenUp = dests.keySet().stream()
-                .filter(destination -> destination instanceof PhysicalAddress && !asked.contains(destination))
-                .toList();
-        if (!givenUp.isEmpty()) {
-            removeLeftMembers(givenUp);
-        }
+    /** JGroups would give up each peer that has left its view, although the link to that peer may work. {@link #retain} decides instead. */
+    @Override
+    protected void removeLeftMembers(List<Address> left) {}
+
+    /** Gives up the destinations that are not needed. */
+    void retain(Predicate<Address> isNeeded) {
+        super.removeLeftMembers(dests.keySet().stream()
+                .filter(to -> !(to instanceof NullAddress) && !isNeeded.test(to))
+                .toList());
     }
 }

@@ -50,11 +50,11 @@ final class PeerDiscovery extends TCPPING {
 
     @Override
     public Object down(Event event) {
+        Object result = super.down(event);
         if (event.getType() == Event.ADD_PHYSICAL_ADDRESS) {
             Tuple<Address, @Nullable PhysicalAddress> told = event.getArg();
             note(told.val1(), told.val2());
         }
-        Object result = super.down(event);
         if (event.getType() == Event.CONNECT) {
             bound.countDown();
         }
@@ -64,6 +64,7 @@ final class PeerDiscovery extends TCPPING {
     private void note(Address member, @Nullable PhysicalAddress address) {
         if (address != null) {
             RaftIds.brokerOf(member).filter(b -> !b.equals(self)).ifPresent(b -> book.told(b, address));
+            tcp.events().met(member);
         }
     }
 

@@ -3,17 +3,24 @@ package io.gokafka.consensus.jgroups.stack;
 import io.gokafka.raft.replica.ElectionRate;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.BaseServer;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.TCP;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.MessageBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * TCP without the socket for diagnostics, with a sending thread for each peer, so that a slow one delays no other, and with large
@@ -21,6 +28,7 @@ import org.jgroups.util.MessageBatch;
  */
 final class QuietTcp extends TCP {
     private static final short ID_OF_TCP = ClassConfigurator.getProtocolId(TCP.class);
+    private static final short ID_OF_FD = ClassConfigurator.getProtocolId(FD_ALL3.class);
 
     /** What a server tells who it connects to. JGroups sets it once, but the address of a name may change. */
     private static final VarHandle TOLD = toldByServers();
@@ -29,6 +37,9 @@ final class QuietTcp extends TCP {
     private static final int TAKEN_AT_ONCE = 16;
 
     private volatile boolean isIsolated;
+    private volatile PeerEvents events = PeerEvents.NONE;
+    private final Multicasts multicasts = new Multicasts((peer, packet) -> send(peer, packet, 0, packet.length));
+
     private final int maxBundle;
     private final PeerSockets sockets;
     private final PeerBundler peers = new PeerBundler();
@@ -80,27 +91,105 @@ final class QuietTcp extends TCP {
     }
 
     /**
-     * JGroups suspects a member whose connection broke, and gives the member {@code verify-timeout} to answer. A TLS handshake may take
+     * A peer whose connection broke has {@code verify-timeout} to answer. A TLS handshake may take
      * longer than that, so the new connection is made first.
      */
     @Override
     public void connectionClosed(Connection broken) {
+        if (!(broken.peerAddress() instanceof IpAddress peer) || srv.connectionEstablishedTo(peer)) {
+            return; // another connection has replaced the closed one
+        }
         if (sockets.connectsByTls()
                 && !broken.isClosedGracefully()
-                && broken.peerAddress() instanceof IpAddress peer
-                && isMember(peer)) {
+                && processesAt(peer).stream().anyMatch(members::contains)) {
             Thread.ofVirtual().name("peer-reconnect").start(() -> {
                 reconnect(peer);
-                super.connectionClosed(broken);
+
+                doubt(broken);
             });
         } else {
-            super.connectionClosed(broken);
+            doubt(broken);
         }
     }
 
-    private boolean isMember(IpAddress peer) {
-        Address member = logical_addr_cache.getByValue(peer);
-        return member != null && members.contains(member);
+    private void doubt(Connection broken) {
+        processesAt(broken.peerAddress()).forEach(events::connectionBroke);
+        super.connectionClosed(broken);
+    }
+
+    /** The members of JGroups' view and the processes that get heartbeats. */
+    private Set<Address> processes() {
+        Set<Address> processes = new HashSet<>(events.watched());
+        processes.addAll(members);
+        return processes;
+    }
+
+    private List<Address> processesAt(Address socket) {
+        return processes().stream()
+                .filter(process -> socket.equals(logical_addr_cache.get(process)))
+                .toList();
+    }
+
+    /** JGroups is about to close the earlier connection to that peer, perhaps on the one thread that accepts all peers. */
+    @Override
+    public void connectionEstablished(Connection next) {
+        withConnection(next.peerAddress(), Disconnects::limitFarewell);
+    }
+
+    /** Runs while JGroups installs a view. A peer outside of that view keeps its connection while the peer gets heartbeats. */
+    @Override
+    public void retainAll(Collection<Address> inView) {
+        srv.forAllConnections((peer, connection) -> {
+            if (processesAt(peer).isEmpty()) {
+                Disconnects.closeSoon(connection);
+            }
+        });
+    }
+
+    @Override
+    protected void handleDisconnect() {
+        srv.forAllConnections((_, connection) -> Disconnects.limitFarewell(connection));
+        super.handleDisconnect();
+    }
+
+    /** Drops the connection to a silent process, unless a later process listens at the same address. */
+    void disconnect(Address process) {
+        PhysicalAddress socket = logical_addr_cache.get(process);
+        if (socket != null && processesAt(socket).stream().allMatch(process::equals)) {
+            withConnection(socket, Disconnects::abort);
+        }
+    }
+
+    private void withConnection(Address socket, Consumer<Connection> action) {
+        srv.forAllConnections((peer, connection) -> {
+            if (peer.equals(socket)) {
+                action.accept(connection);
+            }
+        });
+    }
+
+    /** JGroups takes any message for a heartbeat, so only brokers of earlier versions need JGroups' own heartbeats. */
+    @Override
+    public @Nullable Object down(Message message) {
+        boolean isSpare = message.getDest() == null
+                && message.getHeader(ID_OF_FD) != null
+                && members.stream()
+                        .allMatch(member ->
+                                member.equals(local_addr) || events.watched().contains(member));
+        return isSpare ? null : super.down(message);
+    }
+
+    @Override
+    protected void sendUnicasts(List<PhysicalAddress> to, byte[] bytes, int offset, int length) {
+        multicasts.send(to, Arrays.copyOfRange(bytes, offset, offset + length));
+    }
+
+    PeerEvents events() {
+        return events;
+    }
+
+    void events(PeerEvents listener) {
+        events = listener;
     }
 
     private void reconnect(IpAddress peer) {
@@ -135,6 +224,7 @@ final class QuietTcp extends TCP {
     @Override
     public void passMessageUp(Message message, boolean matchesCluster, boolean multicast, boolean discardsOwn) {
         if (!isIsolated || Objects.equals(message.getSrc(), local_addr)) {
+            heard(message.getSrc());
             super.passMessageUp(message, matchesCluster, multicast, discardsOwn);
         }
     }
@@ -142,7 +232,14 @@ final class QuietTcp extends TCP {
     @Override
     public void passBatchUp(MessageBatch batch, boolean matchesCluster, boolean discardsOwn) {
         if (!isIsolated || Objects.equals(batch.sender(), local_addr)) {
+            heard(batch.sender());
             super.passBatchUp(batch, matchesCluster, discardsOwn);
+        }
+    }
+
+    private void heard(@Nullable Address sender) {
+        if (sender != null) {
+            events.heard(sender);
         }
     }
 
@@ -163,8 +260,10 @@ final class QuietTcp extends TCP {
         return peers.electionRate();
     }
 
-    /** Gives up what is kept for sending to other addresses than these. */
+    /** Gives up what is kept for sending to other addresses than these, and to processes that are gone. */
     void retainAsked(Collection<PhysicalAddress> asked) {
-        peers.retain(asked);
+        Set<Address> needed = processes();
+        needed.addAll(asked);
+        peers.retain(needed::contains);
     }
 }

@@ -102,11 +102,7 @@ public final class SubView extends Protocol {
         if (mainView != null && view.getViewId().compareToIDs(mainView.getViewId()) <= 0) {
             return;
         }
-        replace(view);
-    }
 
-    /** The latest view of the broker's channel. It may have the id of the view before, and fewer members. */
-    synchronized void replace(View view) {
         mainView = view;
         Map<BrokerId, Address> found = new HashMap<>();
         for (Address address : view.getMembersRaw()) {

@@ -16,6 +16,7 @@ import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.raft.replica.BrokerHealth;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.Timers;
@@ -93,7 +94,8 @@ final class GuardedLibrary extends Subject implements Network, Timers {
                 task -> threads.add(Thread.ofVirtual().start(task)),
                 new ElectionRate(0),
                 new CatchUpBudget(CatchUpBudget.BYTES),
-                new AtomicLong());
+                new AtomicLong(),
+                BrokerHealth.UNWATCHED);
         GroupSpec spec = new GroupSpec(TestCluster.GROUP, voters, () -> false, () -> 0, false);
         return new LibraryReplica(shared, spec, SimpleReplicaStore.withLog(store, watched), listener, this, () -> {});
     }

@@ -9,6 +9,7 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
 import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.replica.BrokerHealth;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.Timers;
@@ -74,7 +75,8 @@ final class LossyGroup implements Timers, AutoCloseable {
                     task -> Thread.ofVirtual().start(task),
                     new ElectionRate(nanos()),
                     new CatchUpBudget(CatchUpBudget.BYTES),
-                    new AtomicLong());
+                    new AtomicLong(),
+                    BrokerHealth.UNWATCHED);
             GroupSpec spec = new GroupSpec(TestCluster.GROUP, TestCluster.ids(3), () -> !begun, () -> 0, false);
             replica = new LibraryReplica(shared, spec, store, listener, this, () -> {});
         }

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.management.metrics;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
@@ -12,6 +13,7 @@ import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,6 +69,16 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
     @Override
     public void onReachableChange(Consumer<Set<BrokerId>> listener) {
         consensus.onReachableChange(listener);
+    }
+
+    @Override
+    public ClusterHealth health() {
+        return consensus.health();
+    }
+
+    @Override
+    public void reportDiskWait(Duration wait) {
+        consensus.reportDiskWait(wait);
     }
 
     @Override

@@ -1,0 +1,48 @@
+package io.gokafka.api.consensus;
+
+import io.gokafka.api.BrokerId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What one broker knows of the faults that leave all brokers running. Immutable. Brokers may disagree for a moment, so no rule of safety may
+ * depend on this value.
+ *
+ * @param reachedByOthers the brokers that this broker cannot reach, but that a reachable broker reaches
+ * @param brokenLinks the pairs of running brokers that cannot reach each other
+ * @param suspects the brokers that should lead nothing; always fewer than half of the cluster
+ */
+public record ClusterHealth(
+        Set<BrokerId> reachedByOthers, List<BrokenLink> brokenLinks, Map<BrokerId, Suspicion> suspects) {
+    /** No fault is known. */
+    public static final ClusterHealth WELL = new ClusterHealth(Set.of(), List.of(), Map.of());
+
+    public ClusterHealth {
+        reachedByOthers = Set.copyOf(reachedByOthers);
+        brokenLinks = List.copyOf(brokenLinks);
+        suspects = Map.copyOf(suspects);
+    }
+
+    /** Two running brokers between which messages do not pass, in one direction or in both. */
+    public record BrokenLink(BrokerId one, BrokerId other) {
+        /** Both brokers. */
+        public List<BrokerId> ends() {
+            return List.of(one, other);
+        }
+    }
+
+    /** Why a broker is suspect. Later versions may add values. */
+    public enum Suspicion {
+        /** The broker's link to another broker is broken. */
+        BROKEN_LINK,
+        /** The broker's syncs are slow, while the syncs of a majority are quick. */
+        SLOW_DISK,
+        /** The broker has dropped out of the cluster repeatedly. */
+        DROP_OUTS,
+        /** The broker was silent repeatedly, for too short a time to count as dead. */
+        FREEZES,
+        /** The broker has repeatedly failed to take its leaderships back. */
+        FAILED_HANDOVERS
+    }
+}

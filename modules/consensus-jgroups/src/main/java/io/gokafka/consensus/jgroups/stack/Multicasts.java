@@ -1,0 +1,51 @@
+package io.gokafka.consensus.jgroups.stack;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jgroups.PhysicalAddress;
+
+/**
+ * Sends each copy of a packet for all members on a thread of its own. JGroups would send the copies in turn, so one full socket would hold up the
+ * views and heartbeats for all peers. JGroups orders these packets at the receiver, and repeats lost ones.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads.
+ */
+final class Multicasts {
+    private static final System.Logger LOG = System.getLogger(Multicasts.class.getName());
+
+    /** Further packets for a peer are dropped. */
+    private static final int MOST_WAITING = 32;
+
+    /** Writes to a peer's socket, and may wait. */
+    interface Sender {
+        void send(PhysicalAddress peer, byte[] packet) throws Exception;
+    }
+
+    private final Map<PhysicalAddress, Integer> waiting = new ConcurrentHashMap<>();
+    private final Sender sender;
+
+    Multicasts(Sender sender) {
+        this.sender = sender;
+    }
+
+    /** Does not wait. */
+    void send(List<PhysicalAddress> peers, byte[] packet) {
+        for (PhysicalAddress peer : peers) {
+            if (waiting.getOrDefault(peer, 0) < MOST_WAITING) {
+                waiting.merge(peer, 1, Integer::sum);
+                Thread.ofVirtual().name("peer-multicast").start(() -> sendCopy(peer, packet));
+            }
+        }
+    }
+
+    private void sendCopy(PhysicalAddress peer, byte[] packet) {
+        try {
+            sender.send(peer, packet);
+        } catch (Exception e) {
+            LOG.log(System.Logger.Level.TRACE, "{0} cannot be reached: {1}", peer, e.getMessage());
+        } finally {
+            waiting.computeIfPresent(peer, (_, count) -> count == 1 ? null : count - 1);
+        }
+    }
+}

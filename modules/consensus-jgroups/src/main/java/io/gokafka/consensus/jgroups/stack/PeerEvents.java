@@ -1,0 +1,24 @@
+package io.gokafka.consensus.jgroups.stack;
+
+import java.util.Set;
+import org.jgroups.Address;
+
+/** What the transport and discovery learn of other processes. Any thread of JGroups calls, and no method waits for IO. */
+interface PeerEvents {
+    /** For a transport without heartbeats. */
+    PeerEvents NONE = new PeerEvents() {};
+
+    /** Discovery has found a process. */
+    default void met(Address process) {}
+
+    /** A packet of a process has arrived. */
+    default void heard(Address process) {}
+
+    /** The last connection to a process has ended. */
+    default void connectionBroke(Address process) {}
+
+    /** The processes whose connections are needed, whatever the view of JGroups says. */
+    default Set<Address> watched() {
+        return Set.of();
+    }
+}

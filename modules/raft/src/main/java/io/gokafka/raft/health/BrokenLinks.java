@@ -1,0 +1,62 @@
+package io.gokafka.raft.health;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ClusterHealth.BrokenLink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Finds the pairs of running brokers that do not reach each other. For the holder of the monitor's lock. */
+final class BrokenLinks {
+    /** A broker that has just appeared is still connecting to the other brokers. */
+    private static final Duration TO_CONNECT = Duration.ofSeconds(5);
+
+    /** Brokers notice a dead peer at different times, which looks like a broken link meanwhile. */
+    private static final Duration TO_AGREE = Duration.ofSeconds(1);
+
+    private final Map<BrokerId, Duration> runningFor = new TreeMap<>();
+    private final Map<BrokenLink, Duration> missingFor = new LinkedHashMap<>();
+
+    /**
+     * @param reports of this broker and of the reachable members
+     * @param running the members that any report names
+     */
+    void tick(Duration tick, Map<BrokerId, Heartbeat.Report> reports, Set<BrokerId> running) {
+        age(runningFor, running, tick);
+        List<BrokerId> connected = olderThan(TO_CONNECT, runningFor);
+        Set<BrokenLink> missing = new LinkedHashSet<>();
+        for (BrokerId one : connected) {
+            Heartbeat.Report report = reports.get(one);
+            for (BrokerId other : connected) {
+                if (report != null && !report.reaches().contains(other)) {
+                    missing.add(one.compareTo(other) < 0 ? new BrokenLink(one, other) : new BrokenLink(other, one));
+                }
+            }
+        }
+        age(missingFor, missing, tick);
+    }
+
+    List<BrokenLink> all() {
+        return olderThan(TO_AGREE, missingFor);
+    }
+
+    private static <T> void age(Map<T, Duration> ages, Set<T> present, Duration tick) {
+        ages.keySet().retainAll(present);
+        present.forEach(each -> ages.merge(each, tick, Duration::plus));
+    }
+
+    private static <T> List<T> olderThan(Duration least, Map<T, Duration> ages) {
+        List<T> old = new ArrayList<>();
+        ages.forEach((each, age) -> {
+            if (age.compareTo(least) >= 0) {
+                old.add(each);
+            }
+        });
+        return old;
+    }
+}

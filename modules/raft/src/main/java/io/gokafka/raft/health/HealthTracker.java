@@ -1,0 +1,63 @@
+package io.gokafka.raft.health;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ClusterHealth;
+import io.gokafka.api.consensus.ClusterHealth.Suspicion;
+import io.gokafka.raft.health.Heartbeat.Report;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Turns the members' reports and incidents into this broker's complaints, and into the cluster's health. For the holder of the monitor's lock. */
+final class HealthTracker {
+    private final Map<BrokerId, FaultHistory> members = new TreeMap<>();
+    private final BrokenLinks brokenLinks = new BrokenLinks();
+
+    void members(Set<BrokerId> now) {
+        members.keySet().retainAll(now);
+        now.forEach(member -> members.putIfAbsent(member, new FaultHistory()));
+    }
+
+    Set<BrokerId> members() {
+        return members.keySet();
+    }
+
+    /** Empty for a broker that is no member. */
+    Optional<FaultHistory> historyOf(BrokerId broker) {
+        return Optional.ofNullable(members.get(broker));
+    }
+
+    /** @param reports of this broker and of the reachable members */
+    void tick(Duration tick, Map<BrokerId, Report> reports, long now) {
+        brokenLinks.tick(tick, reports, running(reports));
+        Map<BrokerId, Suspicion> faults = SuspectRules.ongoing(reports, brokenLinks.all(), members.size());
+        members.forEach((member, history) -> history.ongoing(faults.get(member), now));
+    }
+
+    Map<BrokerId, Heartbeat.Complaint> complaints(long now) {
+        Map<BrokerId, Heartbeat.Complaint> complaints = new TreeMap<>();
+        members.forEach(
+                (member, history) -> history.complaint(now).ifPresent(complaint -> complaints.put(member, complaint)));
+        return complaints;
+    }
+
+    /** @param hasOldPeer whether a broker without heartbeats is reachable. Such a broker would hand leaderships back to a suspect for ever */
+    ClusterHealth health(Map<BrokerId, Report> reports, boolean hasOldPeer) {
+        Set<BrokerId> reachedByOthers = running(reports);
+        reachedByOthers.removeAll(reports.keySet());
+        return new ClusterHealth(
+                reachedByOthers,
+                brokenLinks.all(),
+                hasOldPeer ? Map.of() : SuspectRules.suspects(reports.values(), members()));
+    }
+
+    private Set<BrokerId> running(Map<BrokerId, Report> reports) {
+        Set<BrokerId> running = new HashSet<>();
+        reports.values().forEach(report -> running.addAll(report.reaches()));
+        running.retainAll(members());
+        return running;
+    }
+}

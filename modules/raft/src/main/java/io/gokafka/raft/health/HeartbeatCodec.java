@@ -1,0 +1,83 @@
+package io.gokafka.raft.health;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ClusterHealth.Suspicion;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The bytes of a {@link Heartbeat}. A reader ignores the bytes after the known fields. */
+public final class HeartbeatCodec {
+    /** More than a jumbo frame. */
+    static final int PROBE_BYTES = 10_000;
+
+    private static final List<Heartbeat.Kind> KINDS = List.of(Heartbeat.Kind.values());
+
+    private HeartbeatCodec() {}
+
+    /** Encodes a heartbeat. */
+    public static byte[] encode(Heartbeat heartbeat) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            DataOutputStream out = new DataOutputStream(bytes);
+            out.writeByte(KINDS.indexOf(heartbeat.kind()));
+            out.writeBoolean(heartbeat.hearsYou());
+            write(heartbeat.report(), out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (heartbeat.kind() == Heartbeat.Kind.PROBE) {
+            bytes.writeBytes(new byte[PROBE_BYTES]);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void write(Heartbeat.Report report, DataOutput out) throws IOException {
+        out.writeShort(report.reaches().size());
+        for (BrokerId broker : report.reaches()) {
+            out.writeUTF(broker.value());
+        }
+        out.writeInt(report.syncMillis());
+        out.writeShort(report.complaints().size());
+        for (Map.Entry<BrokerId, Heartbeat.Complaint> each : report.complaints().entrySet()) {
+            out.writeUTF(each.getKey().value());
+            out.writeUTF(each.getValue().reason().name());
+            out.writeBoolean(each.getValue().isOngoing());
+        }
+    }
+
+    /** @throws IOException when the bytes are no heartbeat */
+    public static Heartbeat decode(byte[] bytes, int offset, int length) throws IOException {
+        DataInput in = new DataInputStream(new ByteArrayInputStream(bytes, offset, length));
+        try {
+            return new Heartbeat(KINDS.get(in.readUnsignedByte()), in.readBoolean(), readReport(in));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IOException("a heartbeat has an unknown value", e);
+        }
+    }
+
+    private static Heartbeat.Report readReport(DataInput in) throws IOException {
+        Set<BrokerId> reaches = new HashSet<>();
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            reaches.add(new BrokerId(in.readUTF()));
+        }
+        int syncMillis = in.readInt();
+        Map<BrokerId, Heartbeat.Complaint> complaints = new HashMap<>();
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            complaints.put(
+                    new BrokerId(in.readUTF()),
+                    new Heartbeat.Complaint(Suspicion.valueOf(in.readUTF()), in.readBoolean()));
+        }
+        return new Heartbeat.Report(reaches, syncMillis, complaints);
+    }
+}

@@ -1,0 +1,85 @@
+package io.gokafka.raft.health;
+
+import io.gokafka.api.BrokerId;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The link to one process of another broker. The link is up while each side hears the other.
+ *
+ * <p><b>Threading.</b> For the holder of the monitor's lock, except {@link #heard}.
+ */
+final class PeerLink {
+    private final BrokerId broker;
+    private final AtomicLong packets = new AtomicLong();
+    private long packetsAtTick;
+    private boolean hearsPeer;
+    private boolean isHeard;
+    private Duration silence = Duration.ZERO;
+    private Duration downFor = Duration.ZERO;
+    private Heartbeat.Report report = new Heartbeat.Report(Set.of(), 0, Map.of());
+
+    PeerLink(BrokerId broker) {
+        this.broker = broker;
+    }
+
+    BrokerId broker() {
+        return broker;
+    }
+
+    /** Any packet is a sign of life, because a heartbeat may wait behind many records. */
+    void heard() {
+        packets.incrementAndGet();
+    }
+
+    long packets() {
+        return packets.get();
+    }
+
+    /** Returns whether the peer needs an answer at once. */
+    boolean receive(Heartbeat heartbeat) {
+        heard();
+        boolean hears = hearsPeer || heartbeat.kind() == Heartbeat.Kind.PROBE;
+        boolean isNews = hears != hearsPeer || heartbeat.hearsYou() != isHeard;
+        hearsPeer = hears;
+        isHeard = heartbeat.hearsYou();
+        report = heartbeat.report();
+        return isNews || heartbeat.kind() == Heartbeat.Kind.QUESTION;
+    }
+
+    /** Time passes only in ticks, so a broker that was frozen itself does not blame its peers. */
+    void tick(Duration tick) {
+        long now = packets.get();
+        silence = now == packetsAtTick ? silence.plus(tick) : Duration.ZERO;
+        packetsAtTick = now;
+        downFor = isUp() ? Duration.ZERO : downFor.plus(tick);
+    }
+
+    /** The peer counts as dead until a probe of the peer arrives. */
+    void lose() {
+        hearsPeer = false;
+        isHeard = false;
+    }
+
+    boolean isUp() {
+        return hearsPeer && isHeard;
+    }
+
+    boolean hearsPeer() {
+        return hearsPeer;
+    }
+
+    Duration silence() {
+        return silence;
+    }
+
+    Duration downFor() {
+        return downFor;
+    }
+
+    Heartbeat.Report report() {
+        return report;
+    }
+}

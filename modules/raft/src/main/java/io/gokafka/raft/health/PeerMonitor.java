@@ -1,0 +1,318 @@
+package io.gokafka.raft.health;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ClusterHealth;
+import io.gokafka.api.consensus.ClusterHealth.Suspicion;
+import io.gokafka.raft.health.FaultHistory.Incident;
+import io.gokafka.raft.health.Heartbeat.Kind;
+import io.gokafka.raft.health.Heartbeat.Report;
+import io.gokafka.raft.replica.BrokerHealth;
+import io.gokafka.raft.replica.Timers;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Exchanges heartbeats with each peer, and decides which peers this broker reaches. The decision needs no third broker, so each broker has a
+ * view of its own. All groups share that view: a leader resigns when the view lacks a majority of its voters.
+ *
+ * <p><b>Threading.</b> Safe for use by several threads. The {@link Port} is called under the monitor's lock.
+ *
+ * @param <P> identifies one process of a broker
+ */
+public final class PeerMonitor<P> implements BrokerHealth {
+    private static final Duration LONGEST_TICK = Duration.ofMillis(200);
+    private static final int TICKS_A_HEARTBEAT = 2;
+
+    /** A process whose link is down for so long gets no more probes, until the process is {@linkplain #met met} again. */
+    private static final Duration FORGET_AFTER = Duration.ofSeconds(10);
+
+    /** The network and the groups. No method may wait for a socket or a disk. */
+    public interface Port<P> {
+        /** Sends a heartbeat, in order with the messages of the groups. */
+        void send(P to, Heartbeat heartbeat);
+
+        /** Drops the connection to a silent process. TCP's retransmission would notice the end of a fault only after minutes. */
+        void disconnect(P process);
+
+        /**
+         * Shows the groups a new view.
+         *
+         * @param linked the processes whose links are up, the oldest link first
+         * @return the other brokers in that view: without fenced processes, and with the peers that know no heartbeats
+         */
+        Map<BrokerId, P> show(List<P> linked);
+
+        /** {@link PeerMonitor#health} or the view has changed. */
+        void changed();
+    }
+
+    private final BrokerId self;
+    private final Duration failureTimeout;
+    private final Duration verifyTimeout;
+    private final Duration freeze;
+    private final Duration tick;
+    private final Timers timers;
+    private final Port<P> port;
+    private final DiskWaits disk = new DiskWaits();
+    private final HealthTracker tracker = new HealthTracker();
+
+    /** The last process of each member, unless that process has said goodbye. */
+    private final Map<BrokerId, P> lastProcesses = new HashMap<>();
+
+    /** Copied for each change, because {@link #heard} takes no lock. */
+    private volatile Map<P, PeerLink> links = Map.of();
+
+    private volatile Report report;
+    private volatile ClusterHealth health = ClusterHealth.WELL;
+    private Map<BrokerId, P> view = Map.of();
+    private boolean isRunning;
+    private long ticks;
+
+    /**
+     * Sends nothing before {@link #start}.
+     *
+     * @param failureTimeout a peer that is silent for so long counts as dead
+     * @param verifyTimeout how long a peer whose connection broke may take to answer
+     */
+    public PeerMonitor(BrokerId self, Duration failureTimeout, Duration verifyTimeout, Timers timers, Port<P> port) {
+        this.self = self;
+        this.failureTimeout = failureTimeout;
+        this.verifyTimeout = verifyTimeout;
+        this.timers = timers;
+        this.port = port;
+        freeze = failureTimeout.multipliedBy(3).dividedBy(5);
+        tick = Collections.min(List.of(LONGEST_TICK, failureTimeout.dividedBy(10)));
+        report = new Report(Set.of(self), 0, Map.of());
+        tracker.members(Set.of(self));
+    }
+
+    /** Begins the heartbeats. */
+    public synchronized void start() {
+        isRunning = true;
+        links.forEach(this::send);
+        timers.after(tick, this::tick);
+    }
+
+    /** Tells the peers that this broker stops in good order, and ends the heartbeats. */
+    public synchronized void stop() {
+        if (isRunning) {
+            isRunning = false;
+            links.keySet().forEach(process -> port.send(process, new Heartbeat(Kind.GOODBYE, false, report)));
+        }
+    }
+
+    /** Replaces the brokers of the cluster. */
+    public synchronized void members(Set<BrokerId> brokers) {
+        Set<BrokerId> members = new HashSet<>(brokers);
+        members.add(self);
+        tracker.members(members);
+        lastProcesses.keySet().retainAll(members);
+    }
+
+    /** Discovery has found a process that knows heartbeats. */
+    public synchronized void met(BrokerId broker, P process) {
+        if (!links.containsKey(process)) {
+            PeerLink link = new PeerLink(broker);
+            Map<P, PeerLink> more = new LinkedHashMap<>(links);
+            more.put(process, link);
+            links = more;
+            send(process, link);
+        }
+    }
+
+    /** The processes that get heartbeats. Takes no lock. */
+    public Set<P> processes() {
+        return Collections.unmodifiableSet(links.keySet());
+    }
+
+    /** A packet of a process has arrived. Takes no lock. */
+    public void heard(P process) {
+        PeerLink link = links.get(process);
+        if (link != null) {
+            link.heard();
+        }
+    }
+
+    /** A heartbeat has arrived. The groups have the resulting view when the call returns. */
+    public synchronized void received(BrokerId broker, P process, Heartbeat heartbeat) {
+        if (!isRunning) {
+            return;
+        }
+        if (heartbeat.kind() == Kind.GOODBYE) {
+            lastProcesses.remove(broker, process);
+            forget(process);
+            refresh();
+            return;
+        }
+        met(broker, process);
+        PeerLink link = Objects.requireNonNull(links.get(process));
+        boolean wasUp = link.isUp();
+        boolean hasNews = !link.report().equals(heartbeat.report());
+        if (link.receive(heartbeat)) {
+            send(process, link); // before the groups send, so that the peer's link is up when their messages arrive
+        }
+        if (link.isUp() != wasUp) {
+            refresh();
+        } else if (hasNews && assess()) {
+            port.changed();
+        }
+    }
+
+    /** The connection to a process has ended. The process counts as dead unless it answers within the verify timeout. */
+    public synchronized void connectionBroke(P process) {
+        PeerLink link = links.get(process);
+        if (isRunning && link != null && link.isUp()) {
+            long packets = link.packets();
+            port.send(process, new Heartbeat(Kind.QUESTION, true, report));
+            timers.after(verifyTimeout, () -> verify(link, packets));
+        }
+    }
+
+    private synchronized void verify(PeerLink link, long packetsBefore) {
+        if (isRunning && link.isUp() && link.packets() == packetsBefore) {
+            link.lose();
+            refresh();
+        }
+    }
+
+    /** Has the {@link Port} show the view again, as after a change of the fenced processes. */
+    public synchronized void refresh() {
+        Map<BrokerId, P> before = view;
+        view = port.show(links.entrySet().stream()
+                .filter(each -> each.getValue().isUp())
+                .map(Map.Entry::getKey)
+                .toList());
+        view.forEach(this::countIfCrashed);
+        if (assess() || !view.keySet().equals(before.keySet())) {
+            port.changed();
+        }
+    }
+
+    private void countIfCrashed(BrokerId broker, P process) {
+        P last = links.containsKey(process) ? lastProcesses.put(broker, process) : lastProcesses.remove(broker);
+        if (last != null && !last.equals(process)) {
+            tracker.historyOf(broker).ifPresent(history -> history.add(Incident.CRASH, timers.nanos()));
+        }
+    }
+
+    private synchronized void tick() {
+        if (!isRunning) {
+            return;
+        }
+        timers.after(tick, this::tick);
+        links.values().forEach(link -> link.tick(tick));
+        links.forEach(this::checkSilence);
+        tracker.tick(tick, reports(), timers.nanos());
+        if (assess()) {
+            port.changed();
+        }
+        if (++ticks % TICKS_A_HEARTBEAT == 0) {
+            links.forEach(this::send);
+        }
+    }
+
+    private void checkSilence(P process, PeerLink link) {
+        if (link.downFor().compareTo(FORGET_AFTER) >= 0) {
+            forget(process);
+            port.disconnect(process);
+        } else if (link.hearsPeer() && link.silence().compareTo(failureTimeout) >= 0) {
+            countSilence(process, link, Incident.TIMEOUT);
+            link.lose();
+            port.disconnect(process);
+            refresh();
+        } else if (link.silence().compareTo(freeze) >= 0
+                && link.silence().minus(tick).compareTo(freeze) < 0) {
+            countSilence(process, link, Incident.FREEZE);
+        }
+    }
+
+    /** A broker that hears no majority is cut off itself, or all brokers are overloaded. */
+    private void countSilence(P process, PeerLink silent, Incident incident) {
+        long others = links.values().stream()
+                .filter(link -> link.isUp() && link.silence().multipliedBy(2).compareTo(freeze) < 0)
+                .count();
+        if (process.equals(view.get(silent.broker()))
+                && others + 1 > tracker.members().size() / 2) {
+            tracker.historyOf(silent.broker()).ifPresent(history -> history.add(incident, timers.nanos()));
+        }
+    }
+
+    private void forget(P process) {
+        Map<P, PeerLink> fewer = new LinkedHashMap<>(links);
+        fewer.remove(process);
+        links = fewer;
+    }
+
+    /** Renews the report and the health. Peers get a changed report at once. Returns whether the health has changed. */
+    private boolean assess() {
+        Set<BrokerId> reaches = new HashSet<>(Set.of(self));
+        view.forEach((broker, process) -> {
+            if (links.containsKey(process)) {
+                reaches.add(broker);
+            }
+        });
+        Report now = new Report(reaches, disk.lastingMillis(), tracker.complaints(timers.nanos()));
+        if (!now.equals(report)) {
+            report = now;
+            links.forEach(this::send);
+        }
+        ClusterHealth before = health;
+        health = tracker.health(reports(), !reaches.containsAll(view.keySet()));
+        return !health.equals(before);
+    }
+
+    /** The reports of this broker and of the members in the view. */
+    private Map<BrokerId, Report> reports() {
+        Map<BrokerId, Report> reports = new HashMap<>();
+        reports.put(self, report);
+        view.forEach((broker, process) -> {
+            PeerLink link = links.get(process);
+            if (link != null && tracker.members().contains(broker)) {
+                reports.put(broker, link.report());
+            }
+        });
+        return reports;
+    }
+
+    private void send(P process, PeerLink link) {
+        if (isRunning) {
+            port.send(process, new Heartbeat(link.isUp() ? Kind.PLAIN : Kind.PROBE, link.hearsPeer(), report));
+        }
+    }
+
+    /** See {@link io.gokafka.api.consensus.Consensus#health}. */
+    public ClusterHealth health() {
+        return health;
+    }
+
+    /** See {@link io.gokafka.api.consensus.Consensus#reportDiskWait}. */
+    public void reportDiskWait(Duration wait) {
+        disk.add(wait, timers.nanos());
+    }
+
+    @Override
+    public boolean hasSlowDisk() {
+        return disk.wasSlow();
+    }
+
+    /** This broker's own complaint is enough, because the other brokers may have had nothing to hand back. */
+    @Override
+    public boolean mayHandBackTo(BrokerId preferred) {
+        Heartbeat.Complaint complaint = report.complaints().get(preferred);
+        return complaint == null || complaint.reason() != Suspicion.FAILED_HANDOVERS;
+    }
+
+    @Override
+    public synchronized void handedBack(BrokerId preferred, boolean succeeded) {
+        if (!hasSlowDisk()) {
+            tracker.historyOf(preferred).ifPresent(history -> history.handedBack(succeeded, timers.nanos()));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.gokafka.raft.replica;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ConsensusException;
+import java.util.concurrent.CompletableFuture;
+
+/** What the groups of a broker share about handovers of leadership. Safe for use by several threads; no method waits for IO. */
+public interface BrokerHealth {
+    /** For a broker that watches neither its disk nor its peers. */
+    BrokerHealth UNWATCHED = new BrokerHealth() {};
+
+    /** Whether this broker's disk has just been slow. The other voters then carry out a handover. */
+    default boolean hasSlowDisk() {
+        return false;
+    }
+
+    /** False for a growing time after a broker has repeatedly failed to take leaderships back. */
+    default boolean mayHandBackTo(BrokerId preferred) {
+        return true;
+    }
+
+    /** Counts the outcome of a transfer to a preferred leader. */
+    default void handedBack(BrokerId preferred, boolean succeeded) {}
+
+    /** The future for a transfer to a preferred leader. Only a refusal counts against that broker. */
+    default CompletableFuture<Void> watchHandBack(BrokerId preferred) {
+        CompletableFuture<Void> transfer = new CompletableFuture<>();
+        var _ = transfer.whenComplete((_, failure) -> {
+            if (failure == null || failure instanceof ConsensusException.Refused) {
+                handedBack(preferred, failure == null);
+            }
+        });
+        return transfer;
+    }
+}

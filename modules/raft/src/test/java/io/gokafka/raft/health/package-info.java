@@ -1,0 +1,5 @@
+/** Heartbeats and suspects, in simulated time. */
+@NullMarked
+package io.gokafka.raft.health;
+
+import org.jspecify.annotations.NullMarked;
