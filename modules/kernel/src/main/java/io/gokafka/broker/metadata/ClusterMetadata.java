@@ -229,6 +229,11 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
         return replica().role().leader();
     }
 
+    /** Whether this broker can reach a broker. */
+    public boolean reaches(BrokerId broker) {
+        return consensus.reachable().contains(broker);
+    }
+
     @Override
     public void onChange(Consumer<ClusterImage> listener) {
         listeners.add(listener);

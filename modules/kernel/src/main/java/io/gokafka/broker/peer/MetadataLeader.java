@@ -125,7 +125,12 @@ public final class MetadataLeader {
         if (leader.isEmpty() || !passOn) {
             throw new RequestException(ErrorCode.NO_LEADER, RecoveryAdvice.NO_LEADER);
         }
-        return peers.ask(leader.get(), request, oneTry);
+        // A former leader still answers, unless that broker is out of reach.
+        return peers.askWhile(
+                () -> metadata.leader().equals(leader) || metadata.reaches(leader.get()),
+                leader.get(),
+                request,
+                oneTry);
     }
 
     /** A change whose outcome is unknown is the caller's to judge. */

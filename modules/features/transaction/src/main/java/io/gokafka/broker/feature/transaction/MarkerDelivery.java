@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -60,8 +61,10 @@ public final class MarkerDelivery implements MarkerSender.Carrier {
         if (broker.equals(self)) {
             return markers.stream().map(this::write).toList();
         }
-        List<Optional<Failure>> failures =
-                peers.ask(broker, new WriteMarkers(markers), ONE_TRY).failures();
+        BooleanSupplier leads = () ->
+                markers.stream().anyMatch(marker -> leader(marker.partition()).equals(Optional.of(broker)));
+        List<Optional<Failure>> failures = peers.askWhile(leads, broker, new WriteMarkers(markers), ONE_TRY)
+                .failures();
         if (failures.size() != markers.size()) {
             throw new IllegalStateException(
                     "broker " + broker + " answered " + failures.size() + " of " + markers.size() + " markers");

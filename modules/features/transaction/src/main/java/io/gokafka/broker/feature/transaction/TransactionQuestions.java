@@ -115,7 +115,11 @@ public final class TransactionQuestions implements TransactionCheck {
                 .leaderOf(request.transactionalId())
                 .filter(b -> !b.equals(self))
                 .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, "it has no leader"));
-        return peers.ask(broker, request, ONE_TRY);
+        return peers.askWhile(
+                () -> coordinators.leaderOf(request.transactionalId()).equals(Optional.of(broker)),
+                broker,
+                request,
+                ONE_TRY);
     }
 
     /** Whether the one that was asked is not the coordinator, or cannot be reached. */
