@@ -19,6 +19,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Brokers become unreachable more often than a rolling restart explains. Their logs say which."
+      - alert: GokafkaBrokerSuspect
+        expr: max by (job, member, reason) (gokafka_broker_suspect) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Broker {{ $labels.member }} is suspect ({{ $labels.reason }}). 'gokafka status' says what to check."
+      - alert: GokafkaBrokerLinkBroken
+        expr: max by (job, member, peer) (gokafka_broker_link_broken) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Brokers {{ $labels.member }} and {{ $labels.peer }} run, but cannot reach each other. Check the network between them."
       - alert: GokafkaBrokerKeepsRestarting
         expr: changes(process_start_time_seconds[30m]) * on (job, instance) max by (job, instance) (gokafka_build_info) > 2
         labels: {severity: warning}

@@ -224,3 +224,15 @@ tests:
         exp_samples:
           - {labels: '{alertname="GokafkaSchedulesLate",topic="late"}', value: 1}
           - {labels: '{alertname="GokafkaSchedulesBlocked",topic="blocked"}', value: 1}
+  - name: a suspect broker, a broken link, and a suspicion that passes
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_broker_suspect{job="k",instance="a",member="node2",reason="broken_link"}', values: 1x5}
+      - {series: 'gokafka_broker_link_broken{job="k",instance="a",member="node1",peer="node2"}', values: 1x5}
+      - {series: 'gokafka_broker_suspect{job="k",instance="a",member="node3",reason="freezes"}', values: _x5 1}
+    promql_expr_test:
+      - expr: count by (alertname, member) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="GokafkaBrokerSuspect",member="node2"}', value: 1}
+          - {labels: '{alertname="GokafkaBrokerLinkBroken",member="node1"}', value: 1}

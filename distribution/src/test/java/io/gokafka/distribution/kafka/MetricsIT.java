@@ -94,7 +94,7 @@ class MetricsIT {
                 Path.of("src/test/resources/alerts-test.yml").toAbsolutePath().toString());
     }
 
-    /** Those of the panels, and those of the rules without their thresholds. This cluster has no certificate, no link, no queue and no object store, and may have no shared log. */
+    /** Those of the panels, and those of the rules without their thresholds. This cluster has no fault, no certificate, no link, no queue and no object store, and may have no shared log. */
     private static List<String> queries() throws Exception {
         List<String> all = new ArrayList<>();
         for (Map<String, Object> panel : JSONObjectUtils.getJSONObjectArray(
@@ -111,6 +111,8 @@ class MetricsIT {
                 .results()
                 .map(rule -> rule.group(1))
                 .filter(query -> !query.contains("certificate") && !query.contains("gokafka_link_"))
+                .filter(query ->
+                        !query.contains("gokafka_broker_suspect") && !query.contains("gokafka_broker_link_broken"))
                 .filter(query -> !query.contains("gokafka_queue_")
                         && !query.contains("gokafka_backup_")
                         && !query.contains("gokafka_store_")

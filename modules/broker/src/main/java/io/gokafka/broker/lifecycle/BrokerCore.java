@@ -35,6 +35,7 @@ import io.gokafka.broker.hosting.CutRecords;
 import io.gokafka.broker.hosting.FullDisks;
 import io.gokafka.broker.hosting.GuardedStorage;
 import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.hosting.LeaderEviction;
 import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.hosting.PartitionFactory;
 import io.gokafka.broker.hosting.PartitionHost;
@@ -352,6 +353,10 @@ final class BrokerCore implements AutoCloseable {
     private void startClusterJobs(boolean holdsLevel) {
         BrokerId self = config.id();
         parts.add("controller", new Controller(metadata, consensus));
+        parts.add(
+                "leader eviction",
+                new LeaderEviction(
+                        self, metadata, hosted, consensus, plugins.settings().get(IntegrityKeys.AVOID_SUSPECTS)));
         parts.add("level upgrade", new LevelUpgrade(self, metadata, peers, holdsLevel));
         parts.add("moves", new MoveWatch(metadata, peers::topicsOf, peers::confirmLeads));
         parts.add("replica watch", new ReplicaWatch(self, metadata, hosted, consensus, peers::ask));

@@ -54,7 +54,8 @@ record GracefulStop(
     /** A broker without a replica goes by the metadata, and would show a partition of the stopped broker as offline. */
     private void handOver(long deadline) throws InterruptedException {
         List<LeadershipHandover.Group> groups = replicas.get().stream()
-                .map(replica -> new LeadershipHandover.Group(replica::status, replica::transferLeadership))
+                .map(replica ->
+                        new LeadershipHandover.Group(replica::status, replica::transferLeadership, replica::isEvicted))
                 .toList();
         new LeadershipHandover(self, reachable, nanos).run(groups, Duration.ofNanos(deadline - nanos.getAsLong()));
         long reportDeadline = nanos.getAsLong() + REPORT_TIMEOUT.toNanos();

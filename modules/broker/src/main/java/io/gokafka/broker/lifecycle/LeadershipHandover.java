@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -32,7 +33,10 @@ final class LeadershipHandover {
     private static final int MAX_HANDOVERS = 2;
 
     /** What a handover needs of a {@link Replica}. */
-    record Group(Supplier<Optional<GroupStatus>> status, Function<BrokerId, CompletableFuture<Void>> transfer) {}
+    record Group(
+            Supplier<Optional<GroupStatus>> status,
+            Function<BrokerId, CompletableFuture<Void>> transfer,
+            Predicate<BrokerId> isEvicted) {}
 
     private final BrokerId self;
     private final Supplier<Set<BrokerId>> reachable;
@@ -130,10 +134,11 @@ final class LeadershipHandover {
             return true;
         }
 
-        /** Of the followers that were tried least often, the one with the most of the log. */
+        /** Of the followers that were tried least often, the one with the most of the log. Drained and suspect followers come last. */
         private BrokerId successor(List<BrokerId> followers, GroupStatus status) {
             return followers.stream()
                     .min(Comparator.<BrokerId>comparingInt(follower -> attempts.getOrDefault(follower, 0))
+                            .thenComparing(follower -> group.isEvicted().test(follower))
                             .thenComparingLong(follower -> -status.matchIndex().getOrDefault(follower, -1L)))
                     .orElseThrow();
         }

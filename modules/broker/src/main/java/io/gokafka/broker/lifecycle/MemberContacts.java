@@ -144,7 +144,7 @@ final class MemberContacts implements AutoCloseable {
                         report.stage() == Stage.SERVING || report.process().equals(MemberCalls.UNKNOWN_PROCESS));
         if (serves.orElse(false)) {
             kernel.directory().starting().serving(member);
-        } else if (serves.isPresent() || !kernel.directory().isReachable(member)) {
+        } else if (serves.isPresent() || !kernel.directory().alive().contains(member)) {
             kernel.directory().starting().notServing(member);
         }
     }

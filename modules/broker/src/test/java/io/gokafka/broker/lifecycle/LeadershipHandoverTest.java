@@ -61,7 +61,7 @@ final class LeadershipHandoverTest {
         new LeadershipHandover(SELF, () -> reachable, nanos::get)
                 .run(
                         Stream.of(groups)
-                                .map(each -> new LeadershipHandover.Group(each::status, each::transfer))
+                                .map(each -> new LeadershipHandover.Group(each::status, each::transfer, _ -> false))
                                 .toList(),
                         Duration.ofSeconds(5));
     }

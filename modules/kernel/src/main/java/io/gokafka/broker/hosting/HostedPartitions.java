@@ -166,7 +166,10 @@ public final class HostedPartitions implements LocalPartitions {
 
     void add(PartitionKey key, HostedPartition partition) {
         LeaderHistory history = new LeaderHistory(nanos);
-        partition.replica().addRoleListener(history::onRole);
+        partition
+                .replica()
+                .addRoleListener(
+                        role -> history.onRole(role, partition.replica().isHandingOver()));
         histories.put(key, history);
         byKey.put(key, partition);
         byName.put(partition.name(), partition);

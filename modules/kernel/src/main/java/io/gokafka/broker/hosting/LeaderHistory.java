@@ -27,12 +27,12 @@ public final class LeaderHistory {
         leadChangedAt = leaderLostAt;
     }
 
-    synchronized void onRole(Role role) {
+    synchronized void onRole(Role role, boolean isHandingOver) {
         if (role.leader().isPresent()) {
             last = Optional.of(new ClusterImage.Leader(role.leader().get(), role.term()));
             hasResigned = false;
         } else if (knowsLeader) {
-            hasResigned = leads && role instanceof Role.Follower && role.term() == lastTermLed;
+            hasResigned = leads && !isHandingOver && role instanceof Role.Follower && role.term() == lastTermLed;
             leaderLostAt = nanos.getAsLong();
         }
         knowsLeader = role.leader().isPresent();
@@ -55,7 +55,7 @@ public final class LeaderHistory {
         return lastTermLed;
     }
 
-    /** Whether the replica has stepped down without a handover, and knows no leader since. A handover begins a term, or leaves the voters. */
+    /** Whether the replica has stepped down without a handover, and knows no leader since. A handover was asked for, begins a term, or leaves the voters. */
     public synchronized boolean hasResigned() {
         return hasResigned;
     }

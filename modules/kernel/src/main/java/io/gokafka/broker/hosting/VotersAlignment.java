@@ -7,6 +7,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.OutOfService;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,9 +25,6 @@ import java.util.stream.Stream;
  */
 final class VotersAlignment {
     private static final System.Logger LOG = System.getLogger(VotersAlignment.class.getName());
-
-    /** A successor that is further behind would hold up the writes while it catches up. */
-    private static final int MAX_LAG_ENTRIES = 256;
 
     /** A queued or running change. */
     private static final class Change {
@@ -80,6 +78,10 @@ final class VotersAlignment {
             changes.remove(key);
             return true;
         }
+        if (outOfService.leavesToSuccessor(self, present, replicas)) {
+            changes.remove(key);
+            return false;
+        }
         changes.put(key, change);
         var _ = pace.submit(kind(present, outOfService), () -> begin(key, change));
         return false;
@@ -127,8 +129,8 @@ final class VotersAlignment {
                 .flatMap(status -> change.wanted.stream()
                         .filter(voter -> reachable.get().contains(voter)
                                 && replica.hasFreeSpace(voter)
-                                && keepsUp(status, voter))
-                        .findFirst())
+                                && LeaderFitness.keepsUp(status, voter))
+                        .min(Comparator.comparing(replica::isEvicted)))
                 .map(successor ->
                         replica.transferLeadership(successor).exceptionallyCompose(_ -> removeSelf(key, change)))
                 .orElseGet(() -> removeSelf(key, change));
@@ -139,11 +141,6 @@ final class VotersAlignment {
         return change.equals(changes.get(key))
                 ? change.replica.changeVoters(change.wanted)
                 : CompletableFuture.completedFuture(null);
-    }
-
-    private static boolean keepsUp(GroupStatus status, BrokerId voter) {
-        long match = status.matchIndex().getOrDefault(voter, 0L);
-        return match > 0 && status.commitIndex() - match <= MAX_LAG_ENTRIES;
     }
 
     private List<BrokerId> withSelf(List<BrokerId> voters) {

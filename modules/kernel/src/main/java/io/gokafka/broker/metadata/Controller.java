@@ -67,6 +67,11 @@ public final class Controller implements AutoCloseable {
         if (present.isEmpty() || wanted.isEmpty() || present.equals(wanted)) {
             return;
         }
+        if (metadata.leader()
+                .filter(self -> image.outOfService().leavesToSuccessor(self, present, wanted))
+                .isPresent()) {
+            return;
+        }
         LOG.log(Level.INFO, "changing the voters on the cluster''s metadata from {0} to {1}", present, wanted);
         await(metadata.replica().changeVoters(wanted));
     }

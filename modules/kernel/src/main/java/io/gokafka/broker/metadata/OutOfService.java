@@ -46,6 +46,13 @@ public record OutOfService(Set<BrokerId> drained, Set<BrokerId> lost) {
         return List.copyOf(ordered);
     }
 
+    /** Whether a change only reorders the voters of a drained leader. That leader hands over first, because its disk may be sick. */
+    public boolean leavesToSuccessor(BrokerId leader, List<BrokerId> present, List<BrokerId> wanted) {
+        return drained.contains(leader)
+                && !drained.containsAll(present)
+                && Set.copyOf(present).equals(Set.copyOf(wanted));
+    }
+
     OutOfService withDrained(BrokerId broker, boolean isDrained) {
         return new OutOfService(with(drained, broker, isDrained), lost);
     }

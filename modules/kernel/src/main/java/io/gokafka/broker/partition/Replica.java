@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -56,8 +57,10 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     private volatile Set<BrokerId> unfitLeaders = Set.of();
     private volatile BooleanSupplier keepsLead = () -> false;
     private volatile LedTerms led = new LedTerms(-1, -1);
+    private volatile Set<BrokerId> evicted = Set.of();
     private volatile boolean begun;
     private volatile boolean isClosed;
+    private final AtomicInteger transfers = new AtomicInteger();
     private final ProducerWaits waits = new ProducerWaits();
     private volatile @Nullable ReplicaGroup group;
     private volatile Role role = new Role.Follower(0, Optional.empty());
@@ -313,9 +316,19 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         keepsLead = condition;
     }
 
+    /** Sets the drained and suspect brokers. Leadership does not return to those brokers by itself. */
+    public void handNothingBackTo(Set<BrokerId> brokers) {
+        evicted = brokers;
+    }
+
+    /** Whether a voter should lead nothing, because it is drained or suspect. */
+    public boolean isEvicted(BrokerId voter) {
+        return evicted.contains(voter);
+    }
+
     @Override
     public boolean isFitToLead(BrokerId voter) {
-        return hasFreeSpace(voter) && !keepsLead.getAsBoolean();
+        return !isEvicted(voter) && hasFreeSpace(voter) && !keepsLead.getAsBoolean();
     }
 
     /** Whether the disk of a voter is not known to be full. */
@@ -353,7 +366,18 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     @Override
     public CompletableFuture<Void> transferLeadership(BrokerId target) {
         ReplicaGroup open = group;
-        return open == null ? notOpen() : open.transferLeadership(target);
+        if (open == null) {
+            return notOpen();
+        }
+        transfers.incrementAndGet();
+        CompletableFuture<Void> transfer = open.transferLeadership(target);
+        var _ = transfer.whenComplete((_, _) -> transfers.decrementAndGet());
+        return transfer;
+    }
+
+    /** Whether a {@linkplain #transferLeadership transfer} is under way. */
+    public boolean isHandingOver() {
+        return transfers.get() > 0;
     }
 
     /** Leads without a majority, as a last resort; see {@link ReplicaGroup#leadAlone}. */

@@ -2,6 +2,7 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.BrokerReport;
@@ -29,6 +30,7 @@ import io.gokafka.broker.topic.TopicSetting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +69,8 @@ public final class ClusterDirectory {
         this.metadata = metadata;
         this.hosted = hosted;
         this.consensus = consensus;
-        this.leaders = new NamedLeaders(self, metadata, hosted);
+        this.leaders = new NamedLeaders(
+                self, metadata, hosted, () -> consensus.health().reachedByOthers());
     }
 
     /** The health of the members' disks. */
@@ -85,7 +88,23 @@ public final class ClusterDirectory {
         starting.recheck(consensus.reachable(), (broker, timeout) -> {
             var _ = peers.ask(broker, new Metadata(List.of(), false, false), timeout);
         });
-        return starting.servingAmong(consensus.reachable());
+        return starting.servingAmong(alive());
+    }
+
+    /** The brokers that this broker or a reachable broker reaches. Clients can use a broker behind a broken link. */
+    public Set<BrokerId> alive() {
+        Set<BrokerId> behindLinks = health().reachedByOthers();
+        if (behindLinks.isEmpty()) {
+            return consensus.reachable();
+        }
+        Set<BrokerId> alive = new HashSet<>(consensus.reachable());
+        alive.addAll(behindLinks);
+        return alive;
+    }
+
+    /** The broken links and the suspect brokers. */
+    public ClusterHealth health() {
+        return consensus.health();
     }
 
     BrokerId self() {
@@ -122,7 +141,7 @@ public final class ClusterDirectory {
 
     /** The members. */
     public List<BrokerInfo> brokers() {
-        return brokers(consensus.reachable());
+        return brokers(alive());
     }
 
     List<BrokerInfo> brokers(Set<BrokerId> alive) {
@@ -131,7 +150,7 @@ public final class ClusterDirectory {
 
     /** A member. */
     public Optional<BrokerInfo> broker(BrokerId id) {
-        return metadata.image().broker(id).map(b -> describe(b, consensus.reachable()));
+        return metadata.image().broker(id).map(b -> describe(b, alive()));
     }
 
     private BrokerInfo describe(BrokerRegistered broker, Set<BrokerId> reachable) {
@@ -166,7 +185,7 @@ public final class ClusterDirectory {
             PartitionKey key = new PartitionKey(topic.id(), p);
             if (!leaders.hasBegun(key)
                     || leaders.known(key, own(topic, p))
-                            .filter(l -> isReachable(l.broker()))
+                            .filter(l -> alive().contains(l.broker()))
                             .isEmpty()) {
                 return false;
             }
@@ -204,7 +223,7 @@ public final class ClusterDirectory {
 
     /** A topic with its partitions and their leaders. A moving partition has the replicas that it counts on now. */
     public Metadata.Topic describe(ClusterImage.Topic topic) {
-        return describe(topic, consensus.reachable(), Audience.BROKER);
+        return describe(topic, alive(), Audience.BROKER);
     }
 
     /**

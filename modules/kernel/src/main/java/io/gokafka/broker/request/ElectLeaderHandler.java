@@ -86,6 +86,9 @@ final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLead
                     ErrorCode.ELECTION_NOT_NEEDED,
                     "broker '" + preferred + "', the preferred replica, leads the partition already");
         }
+        if (replica.get().isEvicted(preferred)) {
+            throw notAvailable(preferred, "it is drained or suspect; 'gokafka status' says why");
+        }
         try {
             replica.get().transferLeadership(preferred).get();
         } catch (ExecutionException e) {

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +29,14 @@ final class NamedLeaders {
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final HostedPartitions hosted;
+    private final Supplier<Set<BrokerId>> behindBrokenLinks;
 
-    NamedLeaders(BrokerId self, ClusterMetadata metadata, HostedPartitions hosted) {
+    NamedLeaders(
+            BrokerId self,
+            ClusterMetadata metadata,
+            HostedPartitions hosted,
+            Supplier<Set<BrokerId>> behindBrokenLinks) {
+        this.behindBrokenLinks = behindBrokenLinks;
         this.self = self;
         this.metadata = metadata;
         this.hosted = hosted;
@@ -48,7 +55,10 @@ final class NamedLeaders {
         if (reported.isPresent() && reported.get().term() > role.term()) {
             return reported;
         }
-        return role.leader().map(broker -> new ClusterImage.Leader(broker, role.term()));
+        // A replica behind a broken link hears nothing of its leader.
+        return role.leader()
+                .map(broker -> new ClusterImage.Leader(broker, role.term()))
+                .or(() -> reported.filter(leader -> behindBrokenLinks.get().contains(leader.broker())));
     }
 
     /** As {@link #known}, or this broker if it led the partition last and is about to open it. A client's request makes the partition open sooner. */

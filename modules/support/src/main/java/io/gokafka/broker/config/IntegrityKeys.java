@@ -43,6 +43,12 @@ public final class IntegrityKeys {
             "How long writes or syncs may get no answer before the disk counts as stalled. The broker then gives way to the"
                     + " other brokers, if their disks are well.");
 
+    public static final ConfigKey<Boolean> AVOID_SUSPECTS = ConfigKey.flag(
+            "avoid-suspect-brokers",
+            true,
+            "Whether leadership leaves a broker that keeps dropping out or freezing, has a slow disk, or has a broken link. Such a"
+                    + " broker is reported in either case. Give all brokers the same value.");
+
     public static final ConfigKey<Long> SET_ASIDE_BYTES = ConfigKey.bytes(
             "set-aside-bytes",
             "1GiB",
@@ -63,6 +69,7 @@ public final class IntegrityKeys {
         return List.of(
                 DISK_RESERVE,
                 DISK_STALL_TIMEOUT,
+                AVOID_SUSPECTS,
                 SET_ASIDE_BYTES,
                 SCRUB_RATE,
                 SCRUB_INTERVAL,

@@ -63,11 +63,8 @@ public final class BalanceFeature implements BrokerFeature {
     private static void install(FeatureContext context, BalanceSettings settings) {
         Kernel kernel = context.kernel();
         BalanceJob job = new BalanceJob(new LiveCluster(kernel), settings, System::nanoTime);
-        DrainHandover handover = new DrainHandover(kernel);
-        Worker worker = Worker.of("balance", TICK, () -> {
-            handover.pass();
-            job.pass();
-        });
+
+        Worker worker = Worker.of("balance", TICK, job::pass);
         kernel.metadata().onChange(_ -> {
             if (job.isMoving()) {
                 worker.wake();

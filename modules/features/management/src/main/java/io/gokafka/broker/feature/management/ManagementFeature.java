@@ -34,6 +34,7 @@ import io.gokafka.broker.feature.management.console.Site;
 import io.gokafka.broker.feature.management.console.Visits;
 import io.gokafka.broker.feature.management.incident.IncidentWatch;
 import io.gokafka.broker.feature.management.incident.PauseWatch;
+import io.gokafka.broker.feature.management.metrics.HealthMetrics;
 import io.gokafka.broker.feature.management.metrics.IncidentMetrics;
 import io.gokafka.broker.feature.management.metrics.LogLevels;
 import io.gokafka.broker.feature.management.metrics.Meters;
@@ -158,6 +159,7 @@ public final class ManagementFeature implements BrokerFeature {
             PauseWatch pauses = new PauseWatch();
             context.addJob(incidents.job());
             context.addJob(pauses.job());
+            context.addMetrics(new HealthMetrics(kernel.directory()::health));
 
             ClientConcerns concerns = new ClientConcerns(
                     surveyor.history(),

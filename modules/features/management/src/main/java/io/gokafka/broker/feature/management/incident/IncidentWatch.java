@@ -39,6 +39,7 @@ public final class IncidentWatch {
     private final PartitionCensus census = new PartitionCensus();
     private final Worker worker = Worker.of("incidents", TICK, this::observe);
     private @Nullable Count last;
+    private List<String> faults = List.of();
 
     /** Starts no thread. */
     public IncidentWatch(Kernel kernel) {
@@ -72,6 +73,15 @@ public final class IncidentWatch {
                         kernel.metadata().voters(),
                         partitions(reachable, now)),
                 now);
+        logFaults(HealthText.lines(kernel.directory().health()));
+    }
+
+    private void logFaults(List<String> now) {
+        now.stream().filter(line -> !faults.contains(line)).forEach(line -> LOG.log(System.Logger.Level.WARNING, line));
+        if (now.isEmpty() && !faults.isEmpty()) {
+            LOG.log(System.Logger.Level.INFO, "no link is broken, and no broker is suspect any more");
+        }
+        faults = now;
     }
 
     private PartitionCensus.Result partitions(Set<BrokerId> reachable, long now) {

@@ -6,6 +6,7 @@ import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.broker.feature.management.incident.HealthText;
 import io.gokafka.broker.text.RecoveryAdvice;
 import io.gokafka.broker.text.TwoReplicas;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ final class Attention {
                 .filter(broker -> !broker.alive() && !readings.stalled().contains(broker.id()))
                 .forEach(broker ->
                         found.add("Broker " + broker.id() + " is down or cut off. Start it" + ifGone(broker.id())));
+        found.addAll(HealthText.lines(readings.health()));
         partitions(
                 PartitionFigures::isUnderReplicated,
                 "with a missing replica",
@@ -77,6 +79,9 @@ final class Attention {
             DescribeUsage.Result usage = readings.usage().get(broker.id());
             if (usage != null) {
                 usage.warnings().forEach(warning -> found.add("Broker " + broker.id() + ": " + warning));
+            } else if (readings.health().reachedByOthers().contains(broker.id())) {
+                found.add("The figures and groups of broker " + broker.id()
+                        + " are missing, because the answering broker cannot reach it. Ask another broker.");
             } else if (broker.alive()) {
                 found.add("Broker " + broker.id()
                         + " has not told its figures and groups. It is starting, very busy, or of an earlier version.");

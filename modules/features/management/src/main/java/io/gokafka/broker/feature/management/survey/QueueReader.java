@@ -28,7 +28,8 @@ final class QueueReader {
         QueueReader reader = new QueueReader(from);
         if (from.metadata().image().topic(TopicNames.SHARE_GROUP_STATE).isPresent()) {
             reader.asking = from.cluster().brokers().stream()
-                    .filter(broker -> broker.alive() || broker.id().equals(from.self()))
+                    .filter(broker -> from.cluster().isReachable(broker.id())
+                            || broker.id().equals(from.self()))
                     .map(broker -> Thread.startVirtualThread(() -> reader.ask(broker.id())))
                     .toList();
         }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.survey;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param usage of the brokers that answered
  * @param queues the share groups of the brokers that answered
  * @param stalled the brokers whose disks are stalled
+ * @param health the broken links and the suspect brokers
  */
 record Readings(
         long time,
@@ -24,13 +26,14 @@ record Readings(
         List<ListReassignments.Reassignment> moves,
         Map<BrokerId, DescribeUsage.Result> usage,
         QueueSurvey queues,
-        Set<BrokerId> stalled) {
+        Set<BrokerId> stalled,
+        ClusterHealth health) {
     /** Of a cluster without share groups. */
     Readings(
             long time,
             Metadata.Result cluster,
             List<ListReassignments.Reassignment> moves,
             Map<BrokerId, DescribeUsage.Result> usage) {
-        this(time, cluster, moves, usage, QueueSurvey.NONE, Set.of());
+        this(time, cluster, moves, usage, QueueSurvey.NONE, Set.of(), ClusterHealth.WELL);
     }
 }

@@ -154,13 +154,15 @@ public final class Surveyor {
                 metadata.reassignments(new ListReassignments(Optional.empty())).reassignments(),
                 usage,
                 queues.await(),
-                from.cluster().disks().with(BrokerReport.DiskState.STALLED));
+                from.cluster().disks().with(BrokerReport.DiskState.STALLED),
+                from.cluster().health());
     }
 
     private Map<BrokerId, DescribeUsage.Result> askAll() throws InterruptedException {
         Map<BrokerId, DescribeUsage.Result> usage = new ConcurrentHashMap<>();
         List<Thread> asking = from.cluster().brokers().stream()
-                .filter(broker -> broker.alive() && !broker.id().equals(from.self()))
+                .filter(broker ->
+                        from.cluster().isReachable(broker.id()) && !broker.id().equals(from.self()))
                 .map(broker -> Thread.startVirtualThread(() -> ask(broker.id(), usage)))
                 .toList();
         usage.put(from.self(), from.usage().describe(new DescribeUsage()));
