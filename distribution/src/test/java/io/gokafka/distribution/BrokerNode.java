@@ -144,6 +144,20 @@ public final class BrokerNode {
         return process != null && process.isAlive();
     }
 
+    /** Sends the running broker a signal, such as STOP or CONT. */
+    public void signal(String name) throws IOException, InterruptedException {
+        if (new ProcessBuilder(
+                                "sh",
+                                "-c",
+                                "kill -" + name + " "
+                                        + Objects.requireNonNull(process).pid())
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IOException(id + " did not get SIG" + name);
+        }
+    }
+
     /** SIGKILL, and waits for the end. */
     public void kill() {
         Process running = process;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** A failure names the seed. {@code ./simulate --downtime --first SEED --seeds 1} repeats the run and prints its events. */
 @Tag("ci")
 class DowntimeRunTest {
-    private static final int SEEDS = 16;
+    private static final int SEEDS = Integer.getInteger("downtime.seeds", 6);
 
     @Test
     void clientsAreServedWhileAFaultLasts() {

@@ -95,7 +95,7 @@ final class BrokerReplacement {
     private void checkStopped(BrokerRegistered member, JoinCluster request) throws InterruptedException {
         Optional<DescribeFounding.Founder> atAddress = processAt(member);
         Optional<HostPort> runsAt = runsAt(member, atAddress);
-        boolean isConnected = directory.isReachable(member.id());
+        boolean isConnected = directory.alive().contains(member.id());
         if (runsAt.isPresent() || isConnected) {
             absences.remove(member.id());
         }

@@ -54,7 +54,7 @@ final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLead
                 .outOfService()
                 .leaderFirst(known.replicas(request.partition()))
                 .getFirst();
-        if (!directory.isReachable(preferred)) {
+        if (!directory.alive().contains(preferred)) {
             throw notAvailable(preferred, "it is down");
         }
         ElectLeader.Result elected;

@@ -97,7 +97,7 @@ final class UncleanElection {
      */
     private void checkUnproven(List<BrokerId> replicas, List<BrokerId> needed) {
         replicas.stream()
-                .filter(replica -> directory.isReachable(replica) && !needed.contains(replica))
+                .filter(replica -> directory.alive().contains(replica) && !needed.contains(replica))
                 .findFirst()
                 .ifPresent(replica -> {
                     throw notAvailable("broker '" + replica + "' must be asked, too, until all brokers are upgraded");
@@ -140,13 +140,13 @@ final class UncleanElection {
                         .collect(Collectors.joining("; "))));
     }
 
-    /** All that can be reached: the log may be on one that the metadata does not name any more. */
+    /** All that are alive, also behind a broken link: the log may be on one that the metadata does not name any more. */
     private List<BrokerId> members(ClusterImage.Topic topic, int partition) {
         return Stream.concat(
                         topic.replicas(partition).stream(),
                         metadata.image().brokers().stream().map(BrokerRegistered::id))
                 .distinct()
-                .filter(directory::isReachable)
+                .filter(directory.alive()::contains)
                 .toList();
     }
 

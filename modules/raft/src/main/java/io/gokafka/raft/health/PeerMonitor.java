@@ -222,6 +222,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
         if (link.downFor().compareTo(FORGET_AFTER) >= 0) {
             forget(process);
             port.disconnect(process);
+            refresh();
         } else if (link.hearsPeer() && link.silence().compareTo(failureTimeout) >= 0) {
             countSilence(process, link, Incident.TIMEOUT);
             link.lose();

@@ -38,7 +38,7 @@ final class BrokerStack {
             new MERGE3().setMinInterval(200).setMaxInterval(800),
             new FD_ALL3().setTimeout(failureMs).setInterval(Math.max(100, failureMs / 5)),
             new VERIFY_SUSPECT2().setTimeout(settings.verifyTimeout().toMillis()),
-            new NAKACK2().useMcastXmit(false).setXmitInterval(RETRANSMIT_MS),
+            new NAKACK2().useMcastXmit(false).logDiscardMessages(false).setXmitInterval(RETRANSMIT_MS),
             new UNICAST3().setXmitInterval(RETRANSMIT_MS),
             new STABLE(),
             new GMS()

@@ -216,11 +216,21 @@ public final class MainChannel implements AutoCloseable {
     private Map<BrokerId, Address> admit(List<Address> linked) {
         Map<BrokerId, Address> processes = new TreeMap<>();
         Stream.concat(common.stream().filter(member -> !RaftIds.hasHeartbeats(member)), linked.stream())
-                .filter(peer -> !RaftIds.runsOnAny(peer, fenced))
+                .filter(peer -> !RaftIds.runsOnAny(peer, fenced) && !isSecondProcess(peer))
                 .forEach(peer ->
                         RaftIds.brokerOf(peer).ifPresent(broker -> processes.merge(broker, peer, this::chooseProcess)));
         processes.remove(self);
         return processes;
+    }
+
+    /** Links come up in another order on each broker. So JGroups' view decides which of two new processes with one name was first. */
+    private boolean isSecondProcess(Address peer) {
+        return !admitted.containsMember(peer)
+                && common.stream()
+                        .takeWhile(member -> !member.equals(peer))
+                        .filter(earlier -> monitor.processes().contains(earlier) && !RaftIds.runsOnAny(earlier, fenced))
+                        .anyMatch(earlier -> RaftIds.brokerOf(earlier).equals(RaftIds.brokerOf(peer))
+                                && !transport.haveSameSocketAddress(earlier, peer));
     }
 
     /** A second process never displaces a living one. A process whose socket address a later process has is dead. */

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.consensus.ClusterHealth;
+import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Brokers find each other, and only each other. */
@@ -34,6 +37,22 @@ public interface ClusterRules extends HasCluster {
         awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(3)));
         world().stop(TestCluster.id(3));
         awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(2)));
+    }
+
+    /** Each listener hears of a change. A broker that has stopped is no fault of the cluster's health. */
+    @Test
+    default void allListenersHearOfABrokerThatStops() {
+        world().start(1, 2, 3);
+        awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(3)));
+        Consensus consensus = world().broker(TestCluster.id(1)).consensus();
+        List<Set<BrokerId>> first = new CopyOnWriteArrayList<>();
+        List<Set<BrokerId>> second = new CopyOnWriteArrayList<>();
+        consensus.onReachableChange(first::add);
+        consensus.onReachableChange(second::add);
+        world().stop(TestCluster.id(3));
+        Set<BrokerId> rest = Set.copyOf(TestCluster.ids(2));
+        Await.until("both listeners have heard", () -> first.contains(rest) && second.contains(rest));
+        Await.until("no fault is known", () -> consensus.health().equals(ClusterHealth.WELL));
     }
 
     /** Peers may be named after the start. */

@@ -10,12 +10,33 @@ import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.tck.storage.Batches;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** There is one leader a term, and another one when it is gone. */
 public interface LeadershipRules extends HasCluster {
+    /** A plugin may hand over in another way while the leader's disk is slow. Nothing is lost in either way. */
+    @Test
+    default void leaderWithASlowDiskHandsOver() {
+        world().start(1, 2, 3);
+        List<TestReplica> replicas =
+                world().openGroup(TestCluster.ids(3), TestCluster.id(1), TestCluster.id(2), TestCluster.id(3));
+        TestReplica slow = TestCluster.leader(replicas);
+        slow.commit("before");
+        List<TestReplica> others =
+                replicas.stream().filter(replica -> !replica.equals(slow)).toList();
+        world().broker(slow.broker()).consensus().reportDiskWait(Duration.ofSeconds(2));
+        var _ = slow.group().transferLeadership(others.getFirst().broker());
+        TestCluster.leader(others).commit("after");
+        for (TestReplica replica : replicas) {
+            Await.until(
+                    replica.broker() + " has both entries",
+                    () -> replica.committedValues().equals(List.of("before", "after")));
+        }
+    }
+
     /** Among equals the first voter leads. */
     @Test
     default void thePreferredReplicaLeads() {
