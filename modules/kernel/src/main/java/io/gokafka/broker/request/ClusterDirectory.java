@@ -260,15 +260,15 @@ public final class ClusterDirectory {
         Optional<GroupStatus> own = own(topic, number);
         Optional<ClusterImage.Leader> known =
                 audience == Audience.BROKER ? leaders.known(key, own) : leaders.expected(key, own);
-        Optional<ClusterImage.Leader> named = audience == Audience.CLIENT
-                ? leaders.forClient(key, own, topic.replicas(number), reachable)
-                : known.filter(l -> leaders.stillLeads(key, l, reachable));
+        Optional<ClusterImage.Leader> leading = known.filter(l -> leaders.stillLeads(key, l, reachable));
+        Optional<ClusterImage.Leader> named =
+                audience == Audience.CLIENT ? leaders.forClient(key, own, topic.replicas(number), reachable) : leading;
         Optional<ClusterImage.Leader> last = named.or(() -> known);
         Optional<BrokerId> leader = named.map(ClusterImage.Leader::broker);
         ClusterImage.Placement placement = topic.placements().get(number);
         Optional<List<BrokerId>> reported =
                 placement.isMoving() ? last.flatMap(l -> hosted.reports().votersOfMove(key, l)) : Optional.empty();
-        ReplicaLists current = ReplicaLists.current(placement, own, leader, reported);
+        ReplicaLists current = ReplicaLists.current(placement, own, leading.map(ClusterImage.Leader::broker), reported);
         ReplicaLists lists = audience == Audience.BROKER ? current : current.forClients(placement, leader);
         return new Metadata.Partition(
                 number,

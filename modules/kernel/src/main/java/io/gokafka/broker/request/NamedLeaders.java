@@ -96,7 +96,7 @@ final class NamedLeaders {
         if (voters.stream().filter(alive::contains).count() <= voters.size() / 2) {
             return Optional.empty(); // no election can succeed
         }
-        return expected.or(() -> own.flatMap(status -> previous(key, status.role())))
+        return expected.or(() -> own.isPresent() ? previous(key) : movedAway(key, replicas))
                 .filter(leader -> alive.contains(leader.broker()))
                 .filter(leader -> isRecent(hosted.reports()
                         .sinceEnd(key, leader.broker(), leader.term())
@@ -104,14 +104,23 @@ final class NamedLeaders {
     }
 
     /** The latest leader that this broker has heard of, for a replica that knows no leader now. */
-    private Optional<ClusterImage.Leader> previous(PartitionKey key, Role role) {
+    private Optional<ClusterImage.Leader> previous(PartitionKey key) {
         Optional<LeaderHistory> recent = hosted.leaderHistory(key)
                 .filter(history -> !history.hasResigned() && isRecent(history.withoutLeader()));
-        // No leader speaks to a replica that a move has yet to add, or has removed.
-        Optional<ClusterImage.Leader> reported =
-                reportedByOther(key).filter(_ -> recent.isPresent() || role instanceof Role.Learner);
+        // A replica that a move adds or removes may hear from no leader for long.
+        // So the report holds until its sender withdraws it, as on a broker without a replica.
+        Optional<ClusterImage.Leader> reported = reportedByOther(key)
+                .filter(leader -> hosted.reports()
+                        .reason(self, key, leader.broker(), Optional.empty())
+                        .isEmpty());
         return Stream.concat(recent.flatMap(LeaderHistory::last).stream(), reported.stream())
                 .max(Comparator.comparingLong(ClusterImage.Leader::term));
+    }
+
+    /** This broker, if a move has closed its replica before the successor's report has arrived. Only a working metadata log brings that report. */
+    private Optional<ClusterImage.Leader> movedAway(PartitionKey key, List<BrokerId> replicas) {
+        return reported(key)
+                .filter(_ -> !replicas.contains(self) && metadata.leader().isPresent());
     }
 
     private static boolean isRecent(Duration age) {

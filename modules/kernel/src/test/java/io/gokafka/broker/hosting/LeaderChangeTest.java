@@ -14,6 +14,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
@@ -162,6 +163,36 @@ final class LeaderChangeTest {
 
         world.passForGroups(Duration.ofSeconds(5));
         world.hosted.reports().told(A, new ReplicaReport(2, Map.of(), Map.of(key, 100L)));
+        assertEquals(Optional.empty(), named());
+    }
+
+    @Test
+    void aReplicaThatNoLeaderSpeaksToGoesByTheMetadata() {
+        FakeGroup group = led();
+        group.follow(Optional.empty());
+        PartitionKey key =
+                new PartitionKey(world.metadata.image().topic("t").orElseThrow().id(), 0);
+        long term = group.status().role().term();
+        Await.result(world.metadata.reportLeaders(
+                new ReportLeaders(A, List.of(new ReportLeaders.Led(key.topic(), 0, term)))));
+        world.passForGroups(Duration.ofMinutes(1));
+        Await.until("the reported leader is named", () -> named().equals(Optional.of(A)));
+
+        world.hosted.reports().told(A, new ReplicaReport(1, Map.of(key, Map.of(A, "no files")), Map.of()));
+        assertEquals(Optional.empty(), named());
+    }
+
+    @Test
+    void aLeaderWhoseReplicaHasMovedAwayIsNamedUntilTheSuccessorReports() {
+        create(A, B, C);
+        world.reportLeader("t", SELF);
+        Await.until(
+                "the report is applied",
+                () -> world.hosted.areAllOpen()
+                        && !world.metadata.image().leaders().isEmpty());
+        assertEquals(Optional.of(SELF), named());
+
+        world.consensus.group(LogId.CLUSTER).follow(Optional.empty());
         assertEquals(Optional.empty(), named());
     }
 

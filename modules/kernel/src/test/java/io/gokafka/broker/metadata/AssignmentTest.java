@@ -143,8 +143,14 @@ final class AssignmentTest {
         assign(List.of(OTHER));
         Metadata.Result told = Await.result(world.send(new Metadata(List.of("t"), false, false, List.of())));
         Metadata.Partition partition = told.topics().getFirst().partitions().getFirst();
-        assertEquals(Optional.empty(), partition.leader());
         assertEquals(voters, partition.replicas());
+        Metadata.Partition certain = Await.result(world.sendAsBroker(new Metadata(List.of("t"), false, false)))
+                .topics()
+                .getFirst()
+                .partitions()
+                .getFirst();
+        assertEquals(Optional.empty(), certain.leader());
+        assertEquals(voters, certain.replicas());
     }
 
     @Test
