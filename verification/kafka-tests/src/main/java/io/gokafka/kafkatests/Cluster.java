@@ -101,7 +101,10 @@ final class Cluster {
         if (brokers != null) {
             return brokers;
         }
-        GokafkaBuilder builder = GokafkaBroker.builder().brokers(configs.size());
+        GokafkaBuilder builder = GokafkaBroker.builder()
+                .brokers(configs.size())
+                .setting("storage", System.getProperty("broker.storage", ""))
+                .setting("plugin-dirs", System.getProperty("broker.plugins", ""));
         configs.forEach((id, config) -> {
             new KafkaSettings(config, ofController)
                     .inFile(test)
