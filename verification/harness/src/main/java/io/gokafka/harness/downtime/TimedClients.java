@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -28,6 +27,7 @@ final class TimedClients implements AutoCloseable {
     /** At this rate, the send buffers towards a silent broker are full before that broker counts as dead. */
     private static final int RECORD_BYTES = 4000;
 
+    private static final int WARM_UP_ROUNDS = 3;
     private static final long SEND_PAUSE_MILLIS = 20;
     private static final long COMMIT_PAUSE_MILLIS = 200;
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -51,6 +51,7 @@ final class TimedClients implements AutoCloseable {
     /** Creates the topic, and starts the clients. The victim coordinates the consumer's group. */
     void start(ClusterAdmin admin, int victim) {
         admin.createTopic(topic, partitions);
+        admin.awaitInSync();
         admin.startShareGroupAtEarliest(topic + "-workers");
         work(topic + "-workers");
         admin.twoGroupsOfEachBroker(topic).forEach((broker, groups) -> {
@@ -66,11 +67,16 @@ final class TimedClients implements AutoCloseable {
         return meter;
     }
 
-    /** Whether each client has been served in each partition, and has caught up. */
-    boolean isSteady() {
-        return Stream.of(Role.values())
-                        .allMatch(role -> meter.served(role) == (role == Role.COMMIT ? commitGroups : partitions))
-                && meter.oldestPending().orElse(Duration.ZERO).compareTo(POLL) < 0;
+    /** Waits until each client gets new records in each partition. What a cold cluster has held up does not count against the fault. */
+    void awaitSteady() {
+        for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+            meter.reset();
+            for (Role role : Role.values()) {
+                int subjects = role == Role.COMMIT ? commitGroups : partitions;
+                String what = "a " + role + " with " + topic + " timeouts is served before the fault";
+                Await.until(what, ClusterAdmin.TIMEOUT, () -> meter.served(role) == subjects);
+            }
+        }
     }
 
     private void produce() {

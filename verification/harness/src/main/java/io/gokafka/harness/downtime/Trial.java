@@ -84,10 +84,7 @@ public final class Trial {
     private void startClients(ClusterAdmin admin, Target target, int partitions) {
         plan.timeouts().forEach(timeouts -> clients.put(timeouts, new TimedClients(admin, timeouts, partitions)));
         clients.values().forEach(each -> each.start(admin, target.victim()));
-        Await.until(
-                "all clients are served before the fault",
-                ClusterAdmin.TIMEOUT,
-                () -> clients.values().stream().allMatch(TimedClients::isSteady));
+        clients.values().forEach(TimedClients::awaitSteady);
         admin.awaitInSync();
         admin.awaitPreferredLeaders(); // a victim that leads nothing would prove nothing
     }

@@ -54,6 +54,12 @@ final class WaitMeter {
         failures.clear();
     }
 
+    /** Forgets the pending operations too. */
+    synchronized void reset() {
+        pendingSince.clear();
+        openWindow();
+    }
+
     synchronized void closeWindow() {
         isClosed = true;
     }
