@@ -19,7 +19,7 @@ from pods import DOMAIN, NAMESPACE
 
 CHART = PROJECT / "deploy/helm/gokafka"
 KCAT = ["kcat", "-b", f"{DOMAIN}:9092", "-t", "orders", "-m", "30"]
-RELEASED = "980629bd"
+RELEASED = "dc457a60"
 TIMEOUT_SECONDS = 400
 
 

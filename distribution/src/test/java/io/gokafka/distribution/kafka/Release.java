@@ -13,7 +13,10 @@ enum Release {
     FORMAT_1("d6be0141", 0),
     FORMAT_2("183149f9", 6),
     FORMAT_3("e7fc85e5", 11),
-    FORMAT_4("980629bd", 15);
+    FORMAT_4("980629bd", 15),
+    FORMAT_5("dc457a60", 17);
+
+    static final Release LATEST = FORMAT_5;
 
     private final String commit;
 
@@ -23,6 +26,11 @@ enum Release {
     Release(String commit, int level) {
         this.commit = commit;
         this.level = level;
+    }
+
+    /** The storage of a cluster that this version has founded without a setting. */
+    String defaultStorage() {
+        return compareTo(FORMAT_5) >= 0 ? "rocksdb" : "file";
     }
 
     /** The version's image. Without the image the test is skipped. */

@@ -54,9 +54,9 @@ class ReleasedDataIT {
     /** The latest format with each plugin, the last format with a database of whole logs, and the first format. */
     @ParameterizedTest
     @CsvSource({
-        "FORMAT_4, file, jgroups",
-        "FORMAT_4, rocksdb, jgroups",
-        "FORMAT_4, file, jgroups-raft",
+        "FORMAT_5, file, jgroups",
+        "FORMAT_5, rocksdb, jgroups",
+        "FORMAT_5, file, jgroups-raft",
         "FORMAT_3, rocksdb, jgroups",
         "FORMAT_1, file, jgroups"
     })
@@ -71,7 +71,10 @@ class ReleasedDataIT {
         "FORMAT_2, file, jgroups",
         "FORMAT_2, rocksdb, jgroups",
         "FORMAT_3, file, jgroups",
-        "FORMAT_3, file, jgroups-raft"
+        "FORMAT_3, file, jgroups-raft",
+        "FORMAT_4, file, jgroups",
+        "FORMAT_4, rocksdb, jgroups",
+        "FORMAT_4, file, jgroups-raft"
     })
     void theSameWithTheOtherDirectories(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);

@@ -35,12 +35,14 @@ class RollingUpgradeIT {
     @Test
     @Tag("ci")
     void theLatestReleaseIsUpgradedAndRolledBack() throws Exception {
-        upgradeAndRollBack(Release.FORMAT_4, "jgroups");
+        upgradeAndRollBack(Release.LATEST, "jgroups");
     }
 
     @ParameterizedTest
     @Tag("long")
     @CsvSource({
+        "FORMAT_5, jgroups-raft",
+        "FORMAT_4, jgroups",
         "FORMAT_4, jgroups-raft",
         "FORMAT_3, jgroups",
         "FORMAT_3, jgroups-raft",
@@ -59,7 +61,8 @@ class RollingUpgradeIT {
         try (TestCluster cluster = new TestCluster(folder, settings.toArray(String[]::new));
                 TestCluster other = new TestCluster(Files.createDirectory(folder.resolve("source")))) {
             cluster.add().use(released);
-            cluster.add("storage=rocksdb").use(released);
+            cluster.add(release.defaultStorage().equals("file") ? "storage=rocksdb" : "storage=file")
+                    .use(released);
             cluster.add().use(released);
             if (release.level >= SampleData.USERS) {
                 cluster.allowLogins(released.secureInit(folder));
@@ -103,19 +106,20 @@ class RollingUpgradeIT {
                 assertEquals(producer.finish(), producer.stored(kafka));
             }
             cluster.nodes().forEach(RollingUpgradeIT::assertNoRepair);
-            assertNewDiskGetsFileStorage(cluster);
+            assertNewDiskGetsStorage(release.defaultStorage(), cluster);
         }
     }
 
-    /** The cluster has the newest level by now, and the broker that is asked has RocksDB. */
-    private static void assertNewDiskGetsFileStorage(TestCluster cluster) throws Exception {
+    /** The cluster has the newest level by now, and the broker that is asked has the other storage. */
+    private static void assertNewDiskGetsStorage(String storage, TestCluster cluster) throws Exception {
         BrokerNode node = cluster.nodes().getLast();
         node.kill();
         Files.move(node.data(), node.data().resolveSibling("lost"));
         node.start("--join-addr", cluster.node(1).grpc());
         cluster.awaitReady(node);
         assertTrue(
-                Files.readAllLines(node.data().resolve("broker.properties")).contains("storage=file"), node::logText);
+                Files.readAllLines(node.data().resolve("broker.properties")).contains("storage=" + storage),
+                node::logText);
     }
 
     /** The last broker is killed, so that the next version finds an unfinished journal. */

@@ -91,6 +91,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         byLevel.put(SampleSchemaMetadata.LEVEL, new SampleSchemaMetadata(cluster, name + "-owned"));
         byLevel.put(SampleBackup.LEVEL, new SampleBackup(cluster, name + "-saved", source.isPresent()));
         byLevel.put(SampleTiering.LEVEL, new SampleTiering(cluster, name + "-tiered"));
+        byLevel.put(SampleSchedule.LEVEL, new SampleSchedule(cluster, name + "-mails"));
         source.ifPresent(from -> byLevel.put(LINKS, new Copy(from)));
         return List.copyOf(byLevel.headMap(level + 1).values());
     }
