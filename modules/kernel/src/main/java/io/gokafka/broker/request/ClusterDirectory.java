@@ -47,6 +47,7 @@ import java.util.UUID;
 public final class ClusterDirectory {
     private enum Audience {
         BROKER,
+        OPERATOR,
         LISTING,
         CLIENT
     }
@@ -226,6 +227,11 @@ public final class ClusterDirectory {
         return describe(topic, alive(), Audience.BROKER);
     }
 
+    /** The same, but a partition whose leadership changes hands keeps its old leader, and so does not count as offline. */
+    public Metadata.Topic describeForOperator(ClusterImage.Topic topic) {
+        return describe(topic, alive(), Audience.OPERATOR);
+    }
+
     /**
      * The same for clients, with the leaders that {@link NamedLeaders} chooses. A moving partition has its old and new replicas.
      *
@@ -261,15 +267,18 @@ public final class ClusterDirectory {
         Optional<ClusterImage.Leader> known =
                 audience == Audience.BROKER ? leaders.known(key, own) : leaders.expected(key, own);
         Optional<ClusterImage.Leader> leading = known.filter(l -> leaders.stillLeads(key, l, reachable));
-        Optional<ClusterImage.Leader> named =
-                audience == Audience.CLIENT ? leaders.forClient(key, own, topic.replicas(number), reachable) : leading;
+        Optional<ClusterImage.Leader> named = audience == Audience.CLIENT || audience == Audience.OPERATOR
+                ? leaders.forClient(key, own, topic.replicas(number), reachable)
+                : leading;
         Optional<ClusterImage.Leader> last = named.or(() -> known);
         Optional<BrokerId> leader = named.map(ClusterImage.Leader::broker);
         ClusterImage.Placement placement = topic.placements().get(number);
         Optional<List<BrokerId>> reported =
                 placement.isMoving() ? last.flatMap(l -> hosted.reports().votersOfMove(key, l)) : Optional.empty();
         ReplicaLists current = ReplicaLists.current(placement, own, leading.map(ClusterImage.Leader::broker), reported);
-        ReplicaLists lists = audience == Audience.BROKER ? current : current.forClients(placement, leader);
+        ReplicaLists lists = audience == Audience.BROKER || audience == Audience.OPERATOR
+                ? current
+                : current.forClients(placement, leader);
         return new Metadata.Partition(
                 number,
                 leader,

@@ -94,7 +94,7 @@ public final class IncidentWatch {
         ClusterImage image = latest.image();
         // One topic at a time, so that the descriptions of all partitions are never in memory together.
         Iterable<Metadata.Topic> topics = () -> image.topics().values().stream()
-                .map(kernel.directory()::describe)
+                .map(kernel.directory()::describeForOperator)
                 .iterator();
         PartitionCensus.Result result = census.count(
                 topics,
