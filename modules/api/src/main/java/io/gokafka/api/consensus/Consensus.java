@@ -91,6 +91,9 @@ public interface Consensus extends AutoCloseable {
         return false;
     }
 
+    /** Tells the other brokers that this broker is about to stop, so that no leadership returns here. The replicas go on working. Does not block. */
+    default void announceStop() {}
+
     /** Leaves the cluster in an orderly way and releases the address. */
     @Override
     void close();

@@ -462,6 +462,7 @@ final class BrokerCore implements AutoCloseable {
     /** Hands leadership over while requests are still answered, so that clients are sent to the new leaders. */
     @Override
     public void close() {
+        consensus.announceStop();
         new GracefulStop(
                         config.id(),
                         metadata,

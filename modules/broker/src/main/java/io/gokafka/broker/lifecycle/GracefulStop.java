@@ -78,7 +78,7 @@ record GracefulStop(
         long kept = leaderships();
         while (mayWait(deadline) && expectsRefresh(Duration.ofNanos(nanos.getAsLong() - handedOverAt))) {
             Thread.sleep(PAUSE);
-            if (leaderships() > kept) { // this broker is still the preferred leader of its partitions
+            if (leaderships() > kept) { // a broker of an earlier version has handed leadership back
                 handOver(deadline);
                 kept = leaderships();
             }

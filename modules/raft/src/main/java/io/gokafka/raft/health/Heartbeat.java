@@ -28,9 +28,11 @@ public record Heartbeat(Kind kind, boolean hearsYou, Report report) {
      *
      * @param reaches the brokers with a working link to the sender, the sender included
      * @param syncMillis how long the sender's syncs have taken for some seconds; 0 for a quick disk
+     * @param isStopping whether the sender is handing its leadership over for a stop
      * @param complaints the brokers that are suspect in the sender's opinion
      */
-    public record Report(Set<BrokerId> reaches, int syncMillis, Map<BrokerId, Complaint> complaints) {}
+    public record Report(
+            Set<BrokerId> reaches, int syncMillis, boolean isStopping, Map<BrokerId, Complaint> complaints) {}
 
     /**
      * One broker's opinion that a broker is suspect.

@@ -48,6 +48,7 @@ public final class HeartbeatCodec {
             out.writeUTF(broker.value());
         }
         out.writeInt(report.syncMillis());
+        out.writeBoolean(report.isStopping());
         out.writeShort(report.complaints().size());
         for (Map.Entry<BrokerId, Heartbeat.Complaint> each : report.complaints().entrySet()) {
             out.writeUTF(each.getKey().value());
@@ -56,7 +57,11 @@ public final class HeartbeatCodec {
         }
     }
 
-    /** @throws IOException when the bytes are no heartbeat */
+    /**
+     * Decodes a heartbeat.
+     *
+     * @throws IOException when the bytes are no heartbeat
+     */
     public static Heartbeat decode(byte[] bytes, int offset, int length) throws IOException {
         DataInput in = new DataInputStream(new ByteArrayInputStream(bytes, offset, length));
         try {
@@ -72,12 +77,13 @@ public final class HeartbeatCodec {
             reaches.add(new BrokerId(in.readUTF()));
         }
         int syncMillis = in.readInt();
+        boolean isStopping = in.readBoolean();
         Map<BrokerId, Heartbeat.Complaint> complaints = new HashMap<>();
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             complaints.put(
                     new BrokerId(in.readUTF()),
                     new Heartbeat.Complaint(Suspicion.valueOf(in.readUTF()), in.readBoolean()));
         }
-        return new Heartbeat.Report(reaches, syncMillis, complaints);
+        return new Heartbeat.Report(reaches, syncMillis, isStopping, complaints);
     }
 }

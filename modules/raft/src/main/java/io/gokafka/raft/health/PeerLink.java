@@ -19,7 +19,7 @@ final class PeerLink {
     private boolean isHeard;
     private Duration silence = Duration.ZERO;
     private Duration downFor = Duration.ZERO;
-    private Heartbeat.Report report = new Heartbeat.Report(Set.of(), 0, Map.of());
+    private Heartbeat.Report report = new Heartbeat.Report(Set.of(), 0, false, Map.of());
 
     PeerLink(BrokerId broker) {
         this.broker = broker;

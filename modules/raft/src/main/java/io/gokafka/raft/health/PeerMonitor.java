@@ -71,8 +71,10 @@ public final class PeerMonitor<P> implements BrokerHealth {
 
     private volatile Report report;
     private volatile ClusterHealth health = ClusterHealth.WELL;
+    private volatile Set<BrokerId> stopping = Set.of();
     private Map<BrokerId, P> view = Map.of();
     private boolean isRunning;
+    private boolean isStopping;
     private long ticks;
 
     /**
@@ -89,7 +91,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
         this.port = port;
         freeze = failureTimeout.multipliedBy(3).dividedBy(5);
         tick = Collections.min(List.of(LONGEST_TICK, failureTimeout.dividedBy(10)));
-        report = new Report(Set.of(self), 0, Map.of());
+        report = new Report(Set.of(self), 0, false, Map.of());
         tracker.members(Set.of(self));
     }
 
@@ -98,6 +100,12 @@ public final class PeerMonitor<P> implements BrokerHealth {
         isRunning = true;
         links.forEach(this::send);
         timers.after(tick, this::tick);
+    }
+
+    /** See {@link io.gokafka.api.consensus.Consensus#announceStop}. */
+    public synchronized void announceStop() {
+        isStopping = true;
+        refresh();
     }
 
     /** Tells the peers that this broker stops in good order, and ends the heartbeats. */
@@ -259,13 +267,17 @@ public final class PeerMonitor<P> implements BrokerHealth {
                 reaches.add(broker);
             }
         });
-        Report now = new Report(reaches, disk.lastingMillis(), tracker.complaints(timers.nanos()));
+        Report now = new Report(reaches, disk.lastingMillis(), isStopping, tracker.complaints(timers.nanos()));
         if (!now.equals(report)) {
             report = now;
             links.forEach(this::send);
         }
+        Map<BrokerId, Report> reports = reports();
+        Set<BrokerId> leaving = new HashSet<>(reports.keySet());
+        leaving.removeIf(broker -> !Objects.requireNonNull(reports.get(broker)).isStopping());
+        stopping = leaving;
         ClusterHealth before = health;
-        health = tracker.health(reports(), !reaches.containsAll(view.keySet()));
+        health = tracker.health(reports, !reaches.containsAll(view.keySet()));
         return !health.equals(before);
     }
 
@@ -307,7 +319,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
     @Override
     public boolean mayHandBackTo(BrokerId preferred) {
         Heartbeat.Complaint complaint = report.complaints().get(preferred);
-        return complaint == null || complaint.reason() != Suspicion.FAILED_HANDOVERS;
+        return (complaint == null || complaint.reason() != Suspicion.FAILED_HANDOVERS) && !stopping.contains(preferred);
     }
 
     @Override

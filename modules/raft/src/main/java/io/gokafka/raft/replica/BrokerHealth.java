@@ -14,7 +14,7 @@ public interface BrokerHealth {
         return false;
     }
 
-    /** False for a growing time after a broker has repeatedly failed to take leaderships back. */
+    /** False for a broker that stops, and for a growing time after a broker has repeatedly failed to take leaderships back. */
     default boolean mayHandBackTo(BrokerId preferred) {
         return true;
     }

@@ -117,6 +117,17 @@ class PeerMonitorTest {
     }
 
     @Test
+    void nothingIsHandedBackToABrokerThatStops() {
+        cluster.get(C).monitor.announceStop();
+        cluster.passMillis(10);
+        assertFalse(cluster.get(A).monitor.mayHandBackTo(C));
+        assertTrue(cluster.get(A).monitor.mayHandBackTo(B));
+        cluster.get(C).monitor.stop();
+        cluster.restart(C);
+        assertTrue(cluster.get(A).monitor.mayHandBackTo(C));
+    }
+
+    @Test
     void shortFreezesMakeSuspect() {
         for (int i = 0; i < 3; i++) {
             cluster.freeze(1_500, C);

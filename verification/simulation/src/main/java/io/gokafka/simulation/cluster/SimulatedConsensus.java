@@ -196,6 +196,11 @@ final class SimulatedConsensus implements Consensus, Timers {
     }
 
     @Override
+    public void announceStop() {
+        monitor().announceStop();
+    }
+
+    @Override
     public void reportDiskWait(Duration wait) {
         monitor().reportDiskWait(wait);
     }

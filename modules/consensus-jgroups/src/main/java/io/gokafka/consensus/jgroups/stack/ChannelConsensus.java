@@ -45,6 +45,11 @@ public abstract class ChannelConsensus implements Consensus {
     }
 
     @Override
+    public void announceStop() {
+        channel.monitor().announceStop();
+    }
+
+    @Override
     public void reportDiskWait(Duration wait) {
         channel.monitor().reportDiskWait(wait);
     }

@@ -77,6 +77,11 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
     }
 
     @Override
+    public void announceStop() {
+        consensus.announceStop();
+    }
+
+    @Override
     public void reportDiskWait(Duration wait) {
         consensus.reportDiskWait(wait);
     }
