@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /**
  * Keeps leadership off drained and suspect brokers: hands over what this broker should not lead, and hands nothing back to such a broker.
  *
- * <p>Threading: one worker looks at the replicas. Handovers begin on the threads of the {@link ChangePace}.
+ * <p>Threading: one worker looks at the replicas. A drain's handovers begin on the threads of the {@link ChangePace}.
  */
 public final class LeaderEviction implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -68,9 +68,11 @@ public final class LeaderEviction implements AutoCloseable {
         for (Replica replica : replicas) {
             replica.handNothingBackTo(unfit);
             if (unfit.contains(self) && successor(replica, now).isPresent() && pending.add(replica)) {
-                var _ = hosted.pace()
-                        .submit(ChangePace.Kind.HANDOVER, () -> handOver(replica, fitness.get()))
-                        .whenComplete((_, _) -> pending.remove(replica));
+                // Clients wait for a suspect already, so only a drain keeps the pace, and waits for a backup.
+                CompletableFuture<Void> handover = now.drained().contains(self)
+                        ? hosted.pace().submit(ChangePace.Kind.HANDOVER, () -> handOver(replica, fitness.get()))
+                        : handOver(replica, now);
+                var _ = handover.whenComplete((_, _) -> pending.remove(replica));
             }
         }
         return !unfit.isEmpty();
