@@ -264,6 +264,7 @@ final class Elections {
         Optional<Kind> next = VoteRules.afterProbe(voters, probe.answers());
         if (leader.isPresent()) {
             round = null;
+            roles.electionFailed(); // a former leader may never hear from its successor
             search.askLeader(leader.get());
             retryAfterRefusal();
         } else if (next.filter(k -> k == Kind.FIRST_VOTE && !allVotersAnswered(probe))

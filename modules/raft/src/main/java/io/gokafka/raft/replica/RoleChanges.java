@@ -40,7 +40,7 @@ interface RoleChanges {
     /** The leader starts an election at once, and keeps its proposals in case it wins. */
     void beginTerm(BrokerId wished);
 
-    /** The election that this replica organised has failed. */
+    /** The election that this replica organised has failed, or its winner is out of reach. */
     void electionFailed();
 
     /** Gives up leadership, without a known successor. */

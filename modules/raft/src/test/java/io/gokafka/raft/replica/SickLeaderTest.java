@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.rules.LogEnd;
@@ -75,6 +76,32 @@ class SickLeaderTest {
                 .run();
         assertTrue(bench.replica().status().isLeader());
         assertFalse(bench.pass(Duration.ofSeconds(1)).replica().status().isLeader());
+    }
+
+    @Test
+    void leaderThatNeverHearsFromItsSuccessorCeasesToLead() {
+        Bench bench = Bench.leading();
+        var _ = bench.replica().transferLeadership(B);
+        bench.run();
+        for (BrokerId voter : List.of(B, C)) {
+            bench.arrives(
+                    voter,
+                    new RaftMessage.VoteResponse(
+                            TERM + 1,
+                            TERM + 1,
+                            Kind.VOTE,
+                            Verdict.GRANTED,
+                            new LogEnd(TERM, 1),
+                            List.of(ME, B, C),
+                            Optional.empty()));
+        }
+        assertEquals(1, bench.run().take(RaftMessage.Elected.class).size());
+        Proposal held = bench.propose("x");
+
+        refuseAsLed(bench.peers(C), 2);
+
+        assertFalse(bench.replica().status().isLeader());
+        assertTrue(held.committed().isCompletedExceptionally());
     }
 
     @Test
