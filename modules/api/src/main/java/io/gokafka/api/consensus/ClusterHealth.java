@@ -24,6 +24,13 @@ public record ClusterHealth(
         suspects = Map.copyOf(suspects);
     }
 
+    /** Whether the link between two brokers is broken. */
+    public boolean isBroken(BrokerId one, BrokerId other) {
+        return !brokenLinks.isEmpty()
+                && (brokenLinks.contains(new BrokenLink(one, other))
+                        || brokenLinks.contains(new BrokenLink(other, one)));
+    }
+
     /** Two running brokers between which messages do not pass, in one direction or in both. */
     public record BrokenLink(BrokerId one, BrokerId other) {
         /** Both brokers. */

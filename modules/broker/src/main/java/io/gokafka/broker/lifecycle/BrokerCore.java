@@ -169,7 +169,11 @@ final class BrokerCore implements AutoCloseable {
                         config.topics(),
                         DynamicSettings.topicDefaults(config).retention(),
                         clock));
-        this.peers = new Peers(plugins.betweenBrokers().name(), connections, own.callable(metadata));
+        this.peers = new Peers(
+                plugins.betweenBrokers().name(),
+                connections,
+                own.callable(metadata),
+                peer -> consensus.health().isBroken(config.id(), peer));
         topics.follow(metadata::image);
         security.follow(metadata::image);
         parts.add("metadata", metadata);

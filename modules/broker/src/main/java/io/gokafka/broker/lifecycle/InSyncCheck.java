@@ -2,7 +2,6 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.BrokerReport.DiskState;
-import io.gokafka.broker.disk.DiskStates;
 import io.gokafka.broker.hosting.Absence;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ReplicaReports;
@@ -11,6 +10,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.request.ClusterDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,18 +33,18 @@ final class InSyncCheck {
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final HostedPartitions hosted;
-    private final DiskStates disks;
+    private final ClusterDirectory directory;
 
     // Guarded by this.
     private List<String> last = List.of();
     private boolean hasOnlyFullPartitions;
     private long validUntil = System.nanoTime();
 
-    InSyncCheck(BrokerId self, ClusterMetadata metadata, HostedPartitions hosted, DiskStates disks) {
+    InSyncCheck(BrokerId self, ClusterMetadata metadata, HostedPartitions hosted, ClusterDirectory directory) {
         this.self = self;
         this.metadata = metadata;
         this.hosted = hosted;
-        this.disks = disks;
+        this.directory = directory;
     }
 
     /** One line for each replica that is not in sync, with the reason. */
@@ -64,7 +64,7 @@ final class InSyncCheck {
             last = check();
             hasOnlyFullPartitions = areAllFull(
                     self,
-                    disks.with(DiskState.FULL),
+                    directory.disks().with(DiskState.FULL),
                     metadata.image().topics().values().stream().flatMap(topic -> topic.placements().stream()));
             validUntil = System.nanoTime() + REUSE.toNanos();
         }
@@ -111,8 +111,7 @@ final class InSyncCheck {
             return Optional.of(absence.orElse("it is being opened"));
         }
         return problem(replica.get())
-                .or(() -> hosted.reports()
-                        .reason(self, key, self, replica.get().role().leader()));
+                .or(() -> directory.reason(key, self, replica.get().role().leader()));
     }
 
     private static Optional<String> problem(Replica replica) {

@@ -58,7 +58,7 @@ final class StatusView implements StatusSource {
     }
 
     void wire(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {
-        sources = new Sources(directory, metadata, hosted, new InSyncCheck(self, metadata, hosted, directory.disks()));
+        sources = new Sources(directory, metadata, hosted, new InSyncCheck(self, metadata, hosted, directory));
     }
 
     void serve(List<HttpRoutes> ofFeatures) {

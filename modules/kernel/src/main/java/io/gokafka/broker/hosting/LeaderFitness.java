@@ -16,17 +16,17 @@ import java.util.function.Predicate;
  * Which brokers should not lead, and who takes over from them. Leadership moves only to a fitter broker, so it never goes round in circles. Pure.
  *
  * @param suspects without any broker when the setting {@code avoid-suspect-brokers} is off
- * @param lessFit brokers that lead only when no well broker can
+ * @param cutOff brokers that lead only when no other broker can, not even a drained one
  */
-record LeaderFitness(Set<BrokerId> drained, Map<BrokerId, Suspicion> suspects, Set<BrokerId> lessFit) {
+record LeaderFitness(Set<BrokerId> drained, Map<BrokerId, Suspicion> suspects, Set<BrokerId> cutOff) {
     /** A follower that is further behind would hold up the writes while it catches up. */
     private static final int MOST_ENTRIES_BEHIND = 256;
 
     private enum Rank {
         WELL,
-        LESS_FIT,
         SUSPECT,
-        DRAINED
+        DRAINED,
+        CUT_OFF
     }
 
     static LeaderFitness ofPartitions(Set<BrokerId> drained, ClusterHealth health) {
@@ -43,7 +43,7 @@ record LeaderFitness(Set<BrokerId> drained, Map<BrokerId, Suspicion> suspects, S
     Set<BrokerId> unfit() {
         Set<BrokerId> unfit = new HashSet<>(drained);
         unfit.addAll(suspects.keySet());
-        unfit.addAll(lessFit);
+        unfit.addAll(cutOff);
         return unfit;
     }
 
@@ -58,7 +58,7 @@ record LeaderFitness(Set<BrokerId> drained, Map<BrokerId, Suspicion> suspects, S
                 .toList();
         boolean needsSlowDisk = able.stream().filter(voter -> !isSlow(voter)).count()
                 <= status.voters().size() / 2;
-        if (isSlow(leader) && needsSlowDisk && !drained.contains(leader)) {
+        if (isSlow(leader) && needsSlowDisk && rank(leader) == Rank.SUSPECT) {
             return Optional.empty(); // each commit would still wait for a slow disk
         }
         return able.stream()
@@ -76,12 +76,12 @@ record LeaderFitness(Set<BrokerId> drained, Map<BrokerId, Suspicion> suspects, S
     }
 
     private Rank rank(BrokerId broker) {
+        if (cutOff.contains(broker)) {
+            return Rank.CUT_OFF;
+        }
         if (drained.contains(broker)) {
             return Rank.DRAINED;
         }
-        if (suspects.containsKey(broker)) {
-            return Rank.SUSPECT;
-        }
-        return lessFit.contains(broker) ? Rank.LESS_FIT : Rank.WELL;
+        return suspects.containsKey(broker) ? Rank.SUSPECT : Rank.WELL;
     }
 }

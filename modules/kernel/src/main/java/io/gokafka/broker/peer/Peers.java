@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -44,9 +45,13 @@ public final class Peers {
     private static final Duration LEADERS_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LEADER_CHECK = Duration.ofMillis(50);
 
+    /** Only the replication port may be blocked, so a request still gets a chance. */
+    private static final Duration OVER_BROKEN_LINK = Duration.ofMillis(500);
+
     private final String transport;
     private final ClientTransport connections;
     private final Supplier<ClusterImage> image;
+    private final Predicate<BrokerId> isBehindBrokenLink;
 
     /**
      * Makes them.
@@ -56,6 +61,16 @@ public final class Peers {
      * @param image where addresses are looked up
      */
     public Peers(String transport, ClientTransport connections, Supplier<ClusterImage> image) {
+        this(transport, connections, image, _ -> false);
+    }
+
+    /** The same for a broker that knows its broken links. A request over such a link is given up early. */
+    public Peers(
+            String transport,
+            ClientTransport connections,
+            Supplier<ClusterImage> image,
+            Predicate<BrokerId> isBehindBrokenLink) {
+        this.isBehindBrokenLink = isBehindBrokenLink;
         this.transport = transport;
         this.connections = connections;
         this.image = image;
@@ -73,7 +88,8 @@ public final class Peers {
      */
     public <R extends Response> R ask(BrokerId broker, Request<R> request, Duration timeout)
             throws InterruptedException {
-        return send(broker, request).await(timeout);
+        boolean isCutShort = isBehindBrokenLink.test(broker) && timeout.compareTo(OVER_BROKEN_LINK) > 0;
+        return send(broker, request).await(isCutShort ? OVER_BROKEN_LINK : timeout);
     }
 
     /**
@@ -91,6 +107,9 @@ public final class Peers {
             }
             if (!leads.getAsBoolean()) {
                 throw sent.giveUp("before the leader changed");
+            }
+            if (isBehindBrokenLink.test(broker) && timeout.minus(left).compareTo(OVER_BROKEN_LINK) >= 0) {
+                throw sent.giveUp("over a broken link");
             }
         }
         throw sent.giveUp("within " + timeout.toMillis() + " ms");

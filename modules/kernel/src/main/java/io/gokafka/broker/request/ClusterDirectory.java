@@ -344,7 +344,7 @@ public final class ClusterDirectory {
 
                 missing.put(
                         replica,
-                        isReachable(replica)
+                        alive().contains(replica)
                                 ? reason(key, replica, partition.leader()).orElse(ReplicaReports.BEHIND)
                                 : away);
             }
@@ -352,9 +352,13 @@ public final class ClusterDirectory {
         return missing;
     }
 
-    private Optional<String> reason(PartitionKey key, BrokerId replica, Optional<BrokerId> leader) {
+    /** Why a replica on a living broker is not in sync. The report of a leader behind a broken link does not arrive. */
+    public Optional<String> reason(PartitionKey key, BrokerId replica, Optional<BrokerId> leader) {
         Optional<BrokerId> judge = leader.or(
                 () -> Optional.ofNullable(metadata.image().leaders().get(key)).map(ClusterImage.Leader::broker));
+        if (judge.isPresent() && health().isBroken(judge.get(), replica)) {
+            return Optional.of("its link to the leader is broken");
+        }
         return hosted.reports().reason(self, key, replica, judge);
     }
 

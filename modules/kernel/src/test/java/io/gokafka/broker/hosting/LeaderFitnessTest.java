@@ -53,6 +53,13 @@ class LeaderFitnessTest {
         assertEquals(Optional.of(C), successorOfA(LeaderFitness.ofMetadata(Set.of(), health), 1_000));
     }
 
+    @Test
+    void metadataStaysOnADrainedBrokerThatAloneReachesAllBrokers() {
+        ClusterHealth health =
+                new ClusterHealth(Set.of(), List.of(new BrokenLink(B, C)), Map.of(C, Suspicion.BROKEN_LINK));
+        assertEquals(Optional.empty(), successorOfA(LeaderFitness.ofMetadata(Set.of(A), health), 1_000));
+    }
+
     private static Optional<BrokerId> successorOfA(LeaderFitness fitness, long matchOfC) {
         GroupStatus status = new GroupStatus(
                 new Role.Leader(1, A, 1), List.of(A, B, C), 1_000, 1_000, Map.of(B, 1_000L, C, matchOfC));

@@ -48,6 +48,15 @@ final class PeersTest {
         assertGivenUp(() -> true, Duration.ofMillis(60));
     }
 
+    @Test
+    void aBrokerBehindABrokenLinkIsLeftEarly() {
+        Peers cutOff = new Peers(BrokerInfo.RAFT, new Silent(), world.metadata::image, _ -> true);
+        RequestException failure = assertThrows(
+                RequestException.class,
+                () -> cutOff.askWhile(() -> true, BrokerWorld.SELF, REQUEST, Duration.ofSeconds(30)));
+        assertTrue(failure.failure().message().contains("over a broken link"));
+    }
+
     private void assertGivenUp(BooleanSupplier leads, Duration timeout) {
         RequestException failure =
                 assertThrows(RequestException.class, () -> peers.askWhile(leads, BrokerWorld.SELF, REQUEST, timeout));

@@ -1,6 +1,8 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.Application;
 import io.gokafka.simulation.runtime.Contention;
@@ -85,25 +87,46 @@ public final class DowntimeRun extends BrokersRun {
         Story.tell(() -> "FAULT at " + victim);
         Faults faults = new Faults(cluster, operator);
         switch (cluster.chance().below(6)) {
-            case 0 ->
-                outlast(
-                        "a silent host",
-                        faults.isolate(List.of(victim), cluster.chance().below(2) == 0),
-                        cluster,
-                        waits);
+            case 0 -> {
+                Runnable end = faults.isolate(List.of(victim), cluster.chance().below(2) == 0);
+                outlast("a silent host", cluster, waits);
+                end.run();
+            }
             case 1 -> freezeRepeatedly(cluster, victim, waits);
             case 2 -> slowDisk(cluster, victim, waits);
-            default -> outlast("a broken link", faults.breakLink(victim, cluster.any(others)), cluster, waits);
+            default -> brokenLink(faults, victim, cluster.any(others), cluster, waits);
         }
         waits.watch("the time after the fault", SETTLING, CALM_BOUND);
     }
 
-    private static void outlast(String fault, Runnable end, Cluster cluster, ClientWaits waits)
-            throws InterruptedException {
+    private static void outlast(String fault, Cluster cluster, ClientWaits waits) throws InterruptedException {
         waits.watch(fault, LENGTH, CUT_BOUND);
         new Replicas(cluster).ledTwice().ifPresent(group -> {
             throw new Violation(group + " has a stale leader during " + fault);
         });
+    }
+
+    private static void brokenLink(Faults faults, Machine one, Machine other, Cluster cluster, ClientWaits waits)
+            throws InterruptedException {
+        Runnable end = faults.breakLink(one, other);
+        outlast("a broken link", cluster, waits);
+        List<BrokerId> ends = List.of(one.id(), other.id());
+        for (Machine asked : List.of(one, other)) {
+            for (Metadata.Topic topic : new Operator(cluster)
+                    .ask(asked, new Metadata(List.of(), true, false))
+                    .topics()) {
+                for (Metadata.Partition partition : topic.partitions()) {
+                    if (partition
+                            .leader()
+                            .filter(leader -> !ends.contains(leader)
+                                    || !partition.available().containsAll(ends))
+                            .isEmpty()) {
+                        throw new Violation(
+                                asked + " names no leader, or an in-sync replica behind the broken link: " + partition);
+                    }
+                }
+            }
+        }
         end.run();
     }
 

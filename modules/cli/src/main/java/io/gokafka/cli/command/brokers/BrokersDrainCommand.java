@@ -95,7 +95,8 @@ public final class BrokersDrainCommand extends ClientCommand {
                 deadline = System.nanoTime() + PATIENCE.toNanos();
             } else if (System.nanoTime() - deadline > 0) {
                 throw CliException.failed("broker " + id + " is drained, but still leads "
-                        + Amounts.plural(led.movable(), "partition") + ". Their other replicas are down, drained or"
+                        + Amounts.plural(led.movable(), "partition")
+                        + ". Their other replicas are down, drained, cut off or"
                         + " behind: see 'gokafka status' before you stop the broker");
             }
             Thread.sleep(LOOK);
