@@ -7,8 +7,10 @@ public enum Figure {
     OPEN_FILES("open files", 20),
     /** Files and folders in the data directory. */
     FILES("files", 15),
-    /** The logs and snapshots of the metadata and of the internal topics. The shared log has no files by topic, so all its live bytes count. */
+    /** The logs and snapshots of the metadata and of the internal topics. Only with {@code storage=file}. */
     INTERNAL_LOGS("internal KiB", 64),
+    /** The live bytes of the shared log, which has no files by topic. The clients' last records count too, and their amount varies. */
+    SHARED_LOG("shared log KiB", 256),
     /** The whole data directory. The journal has any size up to its limit. */
     DISK("disk KiB", 2048),
     /** Files and folders of tiered storage. */

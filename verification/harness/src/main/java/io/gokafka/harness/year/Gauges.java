@@ -71,9 +71,9 @@ public record Gauges(Layout layout, Path store) {
                 Figure.FILES,
                 (long) files.size(),
                 Figure.INTERNAL_LOGS,
-                node.disk().plugin().equals("file")
-                        ? kib(files, name -> name.contains("__"))
-                        : number(SHARED_LOG_BYTES, metrics) >> 10,
+                kib(files, name -> name.contains("__")),
+                Figure.SHARED_LOG,
+                node.disk().plugin().equals("file") ? 0 : number(SHARED_LOG_BYTES, metrics) >> 10,
                 Figure.DISK,
                 kib(files, _ -> true),
                 Figure.METRIC_LINES,
