@@ -36,6 +36,11 @@ final class YearRun {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    /** One lasting topic, and the deleted topics that the last two backups have. */
+    private static final int MOST_TIERED_TOPICS = 3;
+
+    private static final Duration BACKUP_PAUSE = Duration.ofSeconds(3);
+
     private final Options options;
     private final Evidence evidence;
     private final Cluster cluster;
@@ -100,6 +105,7 @@ final class YearRun {
                     endWeek(operator, passing);
                 }
                 awaitExpiry(operator);
+                awaitStoreCleanup(operator);
                 Map<Figure, Long> measured = new EnumMap<>(gauges.measure(month, cluster.nodes()));
                 measured.put(Figure.START_READ, kibRead);
                 print(figures.add(measured)
@@ -175,6 +181,21 @@ final class YearRun {
             String pages = scrape();
             return pages.contains("kafka_consumergroup_lag{consumergroup=\"" + LastingClients.GROUP)
                     && !pages.contains("consumergroup=\"" + PassingClients.GROUP_PREFIX);
+        });
+    }
+
+    /**
+     * Backups expire only after another backup, and not in the first seconds of a restarted leader. A quick machine makes all backups of a month
+     * in those seconds, so further backups may be needed.
+     */
+    private void awaitStoreCleanup(GokafkaClient operator) {
+        Await.until("the tiered objects of deleted topics are deleted", TIMEOUT, () -> {
+            if (gauges.tieredTopics() <= MOST_TIERED_TOPICS) {
+                return true;
+            }
+            var _ = operator.backups().create(false);
+            Await.pause(BACKUP_PAUSE.toMillis());
+            return false;
         });
     }
 

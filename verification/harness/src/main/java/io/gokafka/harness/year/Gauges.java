@@ -50,6 +50,13 @@ public record Gauges(Layout layout, Path store) {
         return figures;
     }
 
+    /** How many topics have a folder of tiered objects, deleted topics included. */
+    public long tieredTopics() throws IOException {
+        return sizes(store).keySet().stream()
+                .filter(name -> name.matches("tiers/[^/]+"))
+                .count();
+    }
+
     private Map<Figure, Long> ofBroker(Node node, Path notes) throws IOException {
         String classes = Shell.run(
                 layout.image().resolve("bin/jcmd").toString(),
