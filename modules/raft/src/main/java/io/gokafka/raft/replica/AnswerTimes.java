@@ -1,6 +1,7 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,12 @@ import java.util.concurrent.TimeUnit;
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class AnswerTimes {
+    /** A follower that commits do not need gets its entries once in each period of this length. */
+    public static final Duration SPARE_PERIOD = Duration.ofMillis(50);
+
+    /** Such a follower also gets its entries when so many bytes have gathered. */
+    public static final int SPARE_BYTES = 512 << 10;
+
     /** A new sample has the weight {@code 1 / SMOOTHING} in the average. */
     private static final int SMOOTHING = 8;
 
@@ -23,7 +30,8 @@ public final class AnswerTimes {
     /** Knows no broker yet. */
     public AnswerTimes() {}
 
-    void add(BrokerId broker, long nanos) {
+    /** Takes the time of one answer, in nanoseconds. */
+    public void add(BrokerId broker, long nanos) {
         averages.merge(broker, Math.min(nanos, LONGEST_NANOS), (average, now) -> average + (now - average) / SMOOTHING);
     }
 
@@ -31,7 +39,7 @@ public final class AnswerTimes {
      * Whether a leader prefers one broker to another. Among brokers of similar speed, each leader prefers itself, then the next name after its own. So the
      * choice is steady, and the load is even.
      */
-    boolean prefers(BrokerId one, BrokerId other, BrokerId leader) {
+    public boolean prefers(BrokerId one, BrokerId other, BrokerId leader) {
         int order = Long.compare(roughMillis(one), roughMillis(other));
         if (order == 0) {
             order = Boolean.compare(one.compareTo(leader) < 0, other.compareTo(leader) < 0);
@@ -45,7 +53,7 @@ public final class AnswerTimes {
     }
 
     /** The moving average in nanoseconds; 0 for a broker that has not been tried. */
-    long of(BrokerId broker) {
+    public long of(BrokerId broker) {
         return averages.getOrDefault(broker, 0L);
     }
 }

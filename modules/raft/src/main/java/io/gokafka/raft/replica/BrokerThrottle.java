@@ -135,7 +135,7 @@ public final class BrokerThrottle {
     }
 
     /** Counts a message that this broker receives; returns the debt to tell its sender, in bytes. */
-    synchronized long received(int bytes, boolean forced) {
+    public synchronized long received(int bytes, boolean forced) {
         long now = timers.nanos();
         if (forced) {
             receiving.addForced(Math.max(0, bytes), now);
@@ -146,7 +146,7 @@ public final class BrokerThrottle {
     }
 
     /** Records the debt that a receiver has reported. */
-    synchronized void told(BrokerId by, long debt) {
+    public synchronized void told(BrokerId by, long debt) {
         receiver(by).limit().raiseTo(debt, timers.nanos());
     }
 

@@ -1,7 +1,6 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
@@ -170,18 +169,9 @@ final class LogState implements AppendCheck.LogView {
         voters = logVoters.latest();
     }
 
-    /**
-     * The failure for a leader's log that differs from committed entries, which Raft excludes (section 5.4.3). After an unclean election, which the
-     * term shows, this log is obsolete. Otherwise a majority has lost committed entries, and this log may be their last copy.
-     */
+    /** The failure for a log of the leader of a term that differs from committed entries. */
     RuntimeException diverged(long index, long term) {
-        String what = "the log of the leader of term " + term + " differs at index " + index
-                + " from this replica's, which is committed up to " + commit;
-        return UncleanElection.isBetween(bounds.lastTerm(), term)
-                ? new ConsensusException.Diverged(what + ": the group has gone on without it")
-                : new InvariantBroken(what
-                        + ": other replicas have lost what was committed; this one stops. To follow the others and keep this log,"
-                        + " stop the broker, and run 'gokafka storage rejoin DIR --keep-only-replicas'");
+        return UncleanElection.diverged(index, term, bounds.lastTerm(), commit);
     }
 
     void dropPrefix(long firstIndex) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threading.</b> For the group's thread, except for the sync itself, whose end is posted to that thread.
  */
-final class LogSyncer {
+public final class LogSyncer {
     /** One sync. The group's thread does the sync itself when the group cannot wait for its turn. */
     private final class Sync implements PendingSync {
         private final ReentrantLock lock = new ReentrantLock();
@@ -93,7 +93,13 @@ final class LogSyncer {
     private long wanted;
     private @Nullable Sync running;
 
-    LogSyncer(
+    /**
+     * Starts no sync yet. A failed sync throws in a task of the mailbox, or in {@link #quiesce}.
+     *
+     * @param syncs runs a sync outside of the mailbox
+     * @param onDurable gets the index up to which the log is durable, on the group's thread
+     */
+    public LogSyncer(
             PartitionLog log,
             Durability durability,
             Mailbox owner,
@@ -107,7 +113,7 @@ final class LogSyncer {
     }
 
     /** Requests a sync up to an index. The result goes to {@code onDurable}. */
-    void request(long index) {
+    public void request(long index) {
         if (durability == Durability.OS) {
             onDurable.accept(index); // this durability needs no sync
             return;
@@ -138,7 +144,7 @@ final class LogSyncer {
     }
 
     /** Waits for the running sync, and drops further requests. Needed before a truncation. */
-    void quiesce() {
+    public void quiesce() {
         Sync sync = running;
         running = null;
         wanted = 0;

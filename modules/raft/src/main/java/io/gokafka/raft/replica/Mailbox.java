@@ -46,6 +46,11 @@ public final class Mailbox {
         schedule();
     }
 
+    /** Runs the action that follows each batch, soon. */
+    public void wake() {
+        post(() -> {});
+    }
+
     /** Drops all further tasks. For the mailbox's own thread. */
     public void stop() {
         stopped = true;

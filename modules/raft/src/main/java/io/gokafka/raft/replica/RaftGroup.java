@@ -30,7 +30,7 @@ final class RaftGroup implements RoleChanges {
         context.countElectionEvent();
         elections = new Elections(context, this);
         plannedChanges = new PlannedChanges(context, this);
-        uncleanElection = new UncleanElection(context, this, elections);
+        uncleanElection = new UncleanElectionHost(context, this, elections).newElection();
         role = currentRole();
         context.peers().votersMayHaveChanged(); // so far the view has only the initial voters
     }

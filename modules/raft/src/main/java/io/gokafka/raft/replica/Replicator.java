@@ -36,7 +36,12 @@ final class Replicator {
         this.term = term;
         this.tail = new TailCache(context.settings().window(), context.options().catchUp());
         this.snapshots = new SnapshotSender(context, this, term);
-        this.throttled = new ThrottledFollowers(context, followers);
+        ReplicaOptions options = context.options();
+        this.throttled = new ThrottledFollowers(
+                options.spec().id(), options.throttle(), options.listener(), options.timers(), voter -> {
+                    Progress progress = followers.get(voter);
+                    return voter.equals(context.self()) || (progress != null && progress.voting());
+                });
     }
 
     long nextSeq() {
@@ -185,16 +190,24 @@ final class Replicator {
 
     /** How many bytes may be read for a replica now; 0 while the replica waits for the throttle. */
     private int allowance(Progress to) {
-        if (!throttled.includes(to)) {
+        LogState log = context.logState();
+        if (!throttled.includes(to.replica(), log.voters(), log.commit(), log.lastIndex())) {
             to.endThrottle();
             return context.settings().maxMessage();
         }
         ThrottledCopy copy = to.throttledCopy();
         if (copy == null) {
-            copy = new ThrottledCopy(context, to.replica(), term, tail.bytesAdded());
+            copy = new ThrottledCopy(
+                    context.options().throttle(),
+                    to.replica(),
+                    term,
+                    tail.bytesAdded(),
+                    notice -> context.transport().send(to.replica(), notice),
+                    context.mailbox()::wake);
             to.throttle(copy);
         }
-        return copy.allowance(tail.bytesAdded());
+        return copy.allowance(
+                tail.bytesAdded(), log.lastIndex(), context.settings().maxMessage());
     }
 
     private void countAgainstThrottle(Progress to, int bytes, long lastIndex) {

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
  * <p>For the group's thread.
  */
 final class SpareFollowers {
-    static final Duration PERIOD = Duration.ofMillis(50);
+    static final Duration PERIOD = AnswerTimes.SPARE_PERIOD;
 
-    private static final int MOST_BYTES = 512 << 10;
+    private static final int MOST_BYTES = AnswerTimes.SPARE_BYTES;
 
     private final GroupContext context;
     private final Replicator replicator;

@@ -2,6 +2,7 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For the group's thread.
  */
-final class ThrottledCopy {
+public final class ThrottledCopy {
     /** Caps the owed bytes, so that a follower that was slow gets no huge burst. More than 1.25 times the largest batch. */
     private static final long MOST_OWED_BYTES = 64 << 20;
 
-    private final GroupContext context;
     private final BrokerThrottle throttle;
     private final BrokerId to;
     private final long term;
+    private final Consumer<RaftMessage> notices;
+    private final Runnable wake;
     private BrokerThrottle.@Nullable Turn turn;
     private boolean hasSent;
     private boolean isForced;
@@ -29,10 +31,23 @@ final class ThrottledCopy {
     /** What the copy is entitled to, less what it has sent. */
     private long owed;
 
-    /** @param appended the bytes that the leader has appended in its term so far */
-    ThrottledCopy(GroupContext context, BrokerId to, long term, long appended) {
-        this.context = context;
-        this.throttle = context.options().throttle();
+    /**
+     * Asks for no turn yet.
+     *
+     * @param appended the bytes that the leader has appended in its term so far
+     * @param notices sends a message to the new replica
+     * @param wake makes the leader call {@link #allowance} again; runs on any thread, and must be short
+     */
+    public ThrottledCopy(
+            BrokerThrottle throttle,
+            BrokerId to,
+            long term,
+            long appended,
+            Consumer<RaftMessage> notices,
+            Runnable wake) {
+        this.throttle = throttle;
+        this.notices = notices;
+        this.wake = wake;
         this.to = to;
         this.term = term;
         this.appended = appended;
@@ -42,16 +57,16 @@ final class ThrottledCopy {
      * How many bytes may be read for the next message. After a number above 0, {@link #sending} has to follow.
      *
      * @param nowAppended the bytes that the leader has appended in its term so far
+     * @param lastIndex the last index of the leader's log
+     * @param most the size of the largest message, in bytes
      * @return 0 when the message has to wait; the group is woken when it is the message's turn
      */
-    int allowance(long nowAppended) {
+    public int allowance(long nowAppended, long lastIndex, int most) {
         owed = Math.min(MOST_OWED_BYTES, owed + (nowAppended - appended) * 5 / 4);
         appended = nowAppended;
-        endBeforeRead = context.logState().lastIndex();
-        int most = context.settings().maxMessage();
+        endBeforeRead = lastIndex;
         if (turn == null) {
-            // The empty task wakes the group: the leader sends after each batch of tasks.
-            turn = throttle.ask(to, most, !hasSent, () -> context.mailbox().post(() -> {}));
+            turn = throttle.ask(to, most, !hasSent, wake);
         }
         int granted = turn.granted();
         int usual = throttle.messageBytes(to, most);
@@ -65,7 +80,7 @@ final class ThrottledCopy {
     }
 
     /** Counts the message, and announces it to the receiver. Both arguments are 0 when the read entries are not sent. */
-    void sending(int bytes, long lastIndex) {
+    public void sending(int bytes, long lastIndex) {
         hasReachedEnd = lastIndex >= endBeforeRead;
         if (isForced) {
             throttle.sentForced(to, bytes);
@@ -76,12 +91,12 @@ final class ThrottledCopy {
         }
         if (bytes > 0) {
             hasSent = true;
-            context.transport().send(to, new RaftMessage.Throttled(term, bytes, isForced));
+            notices.accept(new RaftMessage.Throttled(term, bytes, isForced));
         }
     }
 
     /** The replica has caught up, is not limited any more, or is gone. */
-    void end() {
+    public void end() {
         endTurn(0);
     }
 

@@ -2,59 +2,61 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
+import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.raft.rules.Quorum;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Decides which followers that are behind get the log at a limited rate: new replicas, as long as the producers do not wait for them.
  *
  * <p>For the group's thread.
  */
-final class ThrottledFollowers {
+public final class ThrottledFollowers {
     /** A voter with a full disk answers but accepts no entries. Only a commit index that stalls for this time reveals that. */
     private static final long STALL_NANOS = 2_000_000_000L;
 
-    private final GroupContext context;
-    private final Map<BrokerId, Progress> followers;
+    private final LogId group;
+    private final BrokerThrottle throttle;
+    private final ReplicaListener listener;
+    private final Timers timers;
+    private final Predicate<BrokerId> counts;
     /** The commit index when entries were seen to wait for their commit; -1 when none did. */
     private long waitingAbove = -1;
 
     private long waitingSince;
 
-    /** @param followers a live view */
-    ThrottledFollowers(GroupContext context, Map<BrokerId, Progress> followers) {
-        this.context = context;
-        this.followers = followers;
+    /**
+     * For one leader.
+     *
+     * @param counts whether a replica is the leader, or answers and is not blank
+     */
+    public ThrottledFollowers(
+            LogId group, BrokerThrottle throttle, ReplicaListener listener, Timers timers, Predicate<BrokerId> counts) {
+        this.group = group;
+        this.throttle = throttle;
+        this.listener = listener;
+        this.timers = timers;
+        this.counts = counts;
     }
 
-    /** Whether the throttle applies to a follower now. */
-    boolean includes(Progress follower) {
-        List<BrokerId> voters = context.logState().voters();
-        boolean isVoter = voters.contains(follower.replica());
-        if ((isVoter && follower.voting())
-                || !context.options().throttle().limits(follower.replica())
-                || context.options().spec().id().equals(LogId.CLUSTER)) {
+    /** Whether the throttle applies to a follower now. The other arguments describe the leader's log. */
+    public boolean includes(BrokerId follower, List<BrokerId> voters, long commit, long lastIndex) {
+        boolean isVoter = voters.contains(follower);
+        if ((isVoter && counts.test(follower)) || !throttle.limits(follower) || group.equals(LogId.CLUSTER)) {
             return false;
         }
-        if (context.options().listener().waitsForMoreThanMajority()
-                && !voters.stream().allMatch(this::counts)) {
+        if (listener.waitsForMoreThanMajority() && !voters.stream().allMatch(counts)) {
             return false; // min.insync.replicas refuses records until this follower takes the missing voter's place
         }
-        return !isVoter || (Quorum.isMajority(voters, this::counts) && !isCommitStalled());
+        return !isVoter || (Quorum.isMajority(voters, counts) && !isCommitStalled(commit, lastIndex));
     }
 
-    private boolean counts(BrokerId voter) {
-        Progress progress = followers.get(voter);
-        return voter.equals(context.self()) || (progress != null && progress.voting());
-    }
-
-    private boolean isCommitStalled() {
-        long commit = context.logState().commit();
+    private boolean isCommitStalled(long commit, long lastIndex) {
         if (commit != waitingAbove) {
-            waitingAbove = commit < context.logState().lastIndex() ? commit : -1;
-            waitingSince = context.now();
+            waitingAbove = commit < lastIndex ? commit : -1;
+            waitingSince = timers.nanos();
         }
-        return context.now() - waitingSince > STALL_NANOS;
+        return timers.nanos() - waitingSince > STALL_NANOS;
     }
 }

@@ -2,17 +2,20 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.rules.Quorum;
 import io.gokafka.raft.rules.VoteRules;
 import io.gokafka.raft.rules.VoteRules.Kind;
 import io.gokafka.raft.rules.VoteRules.Verdict;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,13 +29,63 @@ import org.jspecify.annotations.Nullable;
  * brokers. It refuses when a normal election is possible, or when a reachable replica has not answered. The replica with the most up-to-date log then
  * begins a term as the only voter. The lowest id breaks a tie, so that two replicas that are told at once do not both lead. For the group's thread.
  */
-final class UncleanElection {
+public final class UncleanElection {
+    /** The replica of a consensus plugin that holds the election. All methods run on the group's thread. */
+    public interface Host {
+        /** The brokers in reach; without this broker until the replica is connected. */
+        Collection<BrokerId> reachable();
+
+        /** The replica's current term. */
+        long term();
+
+        /** The voters that the replica's log names. */
+        List<BrokerId> voters();
+
+        /** Whether the replica leads, or reaches a leader. */
+        boolean hasLeader();
+
+        /** The replica's own answer to a pre-vote for a term. Changes nothing. */
+        RaftMessage.VoteResponse preVote(long term);
+
+        /** Sends a message, which may be lost. */
+        void send(BrokerId to, RaftMessage message);
+
+        /** The steady clock, in nanoseconds. */
+        long now();
+
+        /** Runs a task on the group's thread after a delay. */
+        void after(Duration delay, Runnable task);
+
+        /** Starts a normal election soon. */
+        void electSoon();
+
+        /** Stores the replica's own vote in a term, and leads that term as the only voter. */
+        void leadAlone(long term);
+    }
+
     /** How many terms are skipped. More than the elections that this replica can have missed, so that no term of a lost replica is used again. */
     private static final long UNKNOWN_TERMS = 1 << 16;
 
     /** Whether an unclean election happened after term {@code before}, up to and including {@code term}. */
     static boolean isBetween(long before, long term) {
         return ReplicaGroup.wasLedAloneBetween(before, term);
+    }
+
+    /**
+     * The failure for a leader's log that differs from committed entries, which Raft excludes (section 5.4.3). After an unclean election, which the
+     * term shows, the follower's log is obsolete. Otherwise a majority has lost committed entries, and the follower's log may be their last copy.
+     *
+     * @param term the leader's term
+     * @param lastTerm the term of the follower's last entry
+     */
+    public static RuntimeException diverged(long index, long term, long lastTerm, long commit) {
+        String what = "the log of the leader of term " + term + " differs at index " + index
+                + " from this replica's, which is committed up to " + commit;
+        return isBetween(lastTerm, term)
+                ? new ConsensusException.Diverged(what + ": the group has gone on without it")
+                : new InvariantBroken(what
+                        + ": other replicas have lost what was committed; this one stops. To follow the others and keep this log,"
+                        + " stop the broker, and run 'gokafka storage rejoin DIR --keep-only-replicas'");
     }
 
     /** One round of pre-votes. {@code needed} are the brokers that may have a replica, and so must answer. */
@@ -45,19 +98,22 @@ final class UncleanElection {
             Map<BrokerId, RaftMessage.VoteResponse> responses,
             CompletableFuture<BrokerId> done) {}
 
-    private final GroupContext context;
-    private final RoleChanges roles;
-    private final Elections elections;
+    private final BrokerId self;
+    private final GroupSpec spec;
+    private final Duration voteTimeout;
+    private final Host host;
     private @Nullable Inquiry inquiry;
 
-    UncleanElection(GroupContext context, RoleChanges roles, Elections elections) {
-        this.context = context;
-        this.roles = roles;
-        this.elections = elections;
+    /** Asks nobody yet. */
+    public UncleanElection(BrokerId self, GroupSpec spec, Duration voteTimeout, Host host) {
+        this.self = self;
+        this.spec = spec;
+        this.voteTimeout = voteTimeout;
+        this.host = host;
     }
 
     /** Asks all reachable brokers, voters or not, because a log may predate the last change of voters. A concurrent call gets the same result. */
-    void lead(Collection<BrokerId> replicas, boolean acceptsLoss, CompletableFuture<BrokerId> done) {
+    public void lead(Collection<BrokerId> replicas, boolean acceptsLoss, CompletableFuture<BrokerId> done) {
         Inquiry now = inquiry;
         if (now == null) {
             inquire(replicas, acceptsLoss, done);
@@ -73,20 +129,21 @@ final class UncleanElection {
     }
 
     private void inquire(Collection<BrokerId> replicas, boolean acceptsLoss, CompletableFuture<BrokerId> done) {
-        long term = context.termState().term() + 1;
-        Set<BrokerId> asked = new HashSet<>(context.transport().reachable());
-        asked.remove(context.self());
+        long term = host.term() + 1;
+        Set<BrokerId> asked = new HashSet<>(host.reachable());
+        asked.remove(self);
         Set<BrokerId> needed = new TreeSet<>(Comparator.comparing(BrokerId::value));
         needed.addAll(replicas);
-        Inquiry begun = new Inquiry(term, context.now(), asked, needed, acceptsLoss, new HashMap<>(), done);
+        Inquiry begun = new Inquiry(term, host.now(), asked, needed, acceptsLoss, new HashMap<>(), done);
         inquiry = begun;
-        begun.responses().put(context.self(), elections.answer(context.self(), Kind.PRE_VOTE, term));
-        asked.forEach(other -> context.transport().send(other, new RaftMessage.VoteRequest(term, Kind.PRE_VOTE)));
-        context.after(context.settings().voteTimeout(), () -> conclude(begun, true));
+        begun.responses().put(self, host.preVote(term));
+        asked.forEach(other -> host.send(other, new RaftMessage.VoteRequest(term, Kind.PRE_VOTE)));
+        host.after(voteTimeout, () -> conclude(begun, true));
         conclude(begun, false);
     }
 
-    void onVoteResponse(BrokerId from, RaftMessage.VoteResponse response) {
+    /** Takes an answer. An answer to another request is ignored. */
+    public void onVoteResponse(BrokerId from, RaftMessage.VoteResponse response) {
         Inquiry now = inquiry;
         if (now != null && response.kind() == Kind.PRE_VOTE && response.asked() == now.term()) {
             now.responses().put(from, response);
@@ -95,7 +152,7 @@ final class UncleanElection {
     }
 
     /** Fails the running inquiry. */
-    void end(ConsensusException why) {
+    public void end(ConsensusException why) {
         Inquiry ended = inquiry;
         inquiry = null;
         if (ended != null) {
@@ -115,17 +172,15 @@ final class UncleanElection {
     }
 
     private Optional<String> obstacle(Inquiry ending) {
-        if (!context.transport().reachable().contains(context.self())) {
+        if (!host.reachable().contains(self)) {
             return Optional.of("the replica is not connected to the others yet; try again");
         }
-        if (roles.leads()
-                || roles.liveLeader().isPresent()
-                || ending.responses().values().stream().anyMatch(b -> b.verdict() == Verdict.LED)) {
+        if (host.hasLeader() || ending.responses().values().stream().anyMatch(b -> b.verdict() == Verdict.LED)) {
             return Optional.of("the group has a leader");
         }
-        boolean isElecting = context.termState().term() >= ending.term(); // a term has begun since the inquiry
+        boolean isElecting = host.term() >= ending.term(); // a term has begun since the inquiry
         if (isElecting || canElect(ending)) {
-            elections.retryLater();
+            host.electSoon();
             return Optional.of("enough replicas are there to elect a leader, which they do by themselves");
         }
         Set<BrokerId> silent = new LinkedHashSet<>(ending.needed());
@@ -135,8 +190,7 @@ final class UncleanElection {
                     "the replicas on " + silent + " have not answered, though these brokers are up: try again, or"
                             + " stop a broker whose replica is lost");
         }
-        if (context.now() - ending.begunAt()
-                > 2 * context.settings().voteTimeout().toNanos()) {
+        if (host.now() - ending.begunAt() > 2 * voteTimeout.toNanos()) {
             // A replica that got no answer from this replica meanwhile may lead by now.
             return Optional.of("the replica was held up, and what it heard is old; try again");
         }
@@ -158,9 +212,8 @@ final class UncleanElection {
     }
 
     private boolean canElect(Inquiry ending) {
-        return VoteRules.afterProbe(context.logState().voters(), ElectionRound.answers(ending.responses()))
-                .filter(kind ->
-                        kind == Kind.VOTE || context.options().spec().mayBeNew().getAsBoolean())
+        return VoteRules.afterProbe(host.voters(), ElectionRound.answers(ending.responses()))
+                .filter(kind -> kind == Kind.VOTE || spec.mayBeNew().getAsBoolean())
                 .isPresent();
     }
 
@@ -172,12 +225,12 @@ final class UncleanElection {
             return;
         }
         BrokerId leader = leader(ending.responses());
-        if (leader.equals(context.self())) {
+        if (leader.equals(self)) {
             // A replica that has lost its vote answers with term 0, whatever its log has.
-            roles.leadAlone(ending.responses().values().stream()
+            host.leadAlone(ending.responses().values().stream()
                             .mapToLong(response ->
                                     Math.max(response.term(), response.end().term()))
-                            .reduce(context.options().spec().lastTerm().getAsLong(), Math::max)
+                            .reduce(spec.lastTerm().getAsLong(), Math::max)
                     + UNKNOWN_TERMS);
         }
         ending.done().complete(leader);
