@@ -1,10 +1,7 @@
 package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.raft.replica.CatchUpBudget;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.gokafka.raft.replica.ThrottledFollowers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,10 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jgroups.Address;
 import org.jgroups.Message;
-import org.jgroups.ObjectMessage;
-import org.jgroups.protocols.raft.AppendEntriesRequest;
 import org.jgroups.protocols.raft.AppendResult;
-import org.jgroups.protocols.raft.InstallSnapshotRequest;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jspecify.annotations.Nullable;
 
@@ -33,57 +27,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threading.</b> For the holder of the group's lock.
  */
 final class Followers {
-    /** What is read for a follower while the broker has too much on its way to others. */
-    private static final int SMALL_READ = 16 << 10;
 
     private static final int LONGEST_PAUSE_TICKS = 16;
 
     /** A learner that is silent for so long is forgotten. The learner asks again if it is still there. */
     private static final int FORGET_AFTER_TICKS = 64;
-
-    private record Sent(long lastIndex, int bytes, boolean fromLog) {}
-
-    /** One follower, in one term, at one address. */
-    private final class Feed {
-        final Address address;
-        final boolean isVoter;
-        final Deque<Sent> onItsWay = new ArrayDeque<>();
-        long bytesOnTheirWay;
-        long sent;
-        long match;
-        long knownCommit;
-        long toldCommit;
-        long refusedAt = -1;
-        boolean counts;
-        int ticksWithoutProgress;
-
-        Feed(Address address, boolean isVoter, long sent) {
-            this.address = address;
-            this.isVoter = isVoter;
-            this.sent = sent;
-        }
-
-        void send(Message message, long lastIndex, boolean fromLog) {
-            int bytes = message.getLength();
-            onItsWay.addLast(new Sent(lastIndex, bytes, fromLog));
-            bytesOnTheirWay += bytes;
-            group.shared().catchUpBytes().addAndGet(fromLog ? bytes : 0);
-            sent = lastIndex;
-            group.outbox().send(address, message);
-        }
-
-        void forgetUpTo(long index) {
-            while (!onItsWay.isEmpty() && onItsWay.getFirst().lastIndex() <= index) {
-                Sent first = onItsWay.removeFirst();
-                bytesOnTheirWay -= first.bytes();
-                group.shared().catchUpBytes().addAndGet(first.fromLog() ? -first.bytes() : 0);
-            }
-        }
-
-        boolean isUpToDate() {
-            return counts && match == log.lastAppended() && knownCommit >= log.commitIndex();
-        }
-    }
 
     private final Group group;
     private final StoreLog log;
@@ -92,9 +40,20 @@ final class Followers {
     /** Replicas that get the log and are no voters. */
     private final Set<BrokerId> learners = new HashSet<>();
 
+    private final SpareFeeds spares;
+    private final ThrottledFollowers throttled;
+    private long appendedBytes;
+
     Followers(Group group, StoreLog log) {
         this.group = group;
         this.log = log;
+        spares = new SpareFeeds(group, feeds.values());
+        throttled = new ThrottledFollowers(
+                group.spec().id(),
+                group.shared().throttle(),
+                group.listener(),
+                group.shared().timers(),
+                replica -> replica.equals(group.self()) || counts(replica));
     }
 
     /** Gives each reachable replica a feed, and ends the other feeds. Only on the leader. */
@@ -109,9 +68,13 @@ final class Followers {
         for (BrokerId replica : wanted) {
             Optional<Address> address = group.network().addressOf(replica);
             if (address.isPresent() && !feeds.containsKey(replica)) {
-                Feed feed = new Feed(address.get(), log.voters().contains(replica), log.lastAppended() - 1);
+                Feed feed = new Feed(group, log, replica, address.get());
                 feeds.put(replica, feed);
-                sendFromLog(feed);
+                if (isThrottled(feed)) {
+                    feed.compare(); // only the answer tells whether the replica is new
+                } else {
+                    sendFromLog(feed);
+                }
             }
         }
     }
@@ -123,7 +86,7 @@ final class Followers {
     private void endFeed(BrokerId replica) {
         Feed feed = feeds.remove(replica);
         if (feed != null) {
-            feed.forgetUpTo(Long.MAX_VALUE);
+            feed.end();
         }
     }
 
@@ -141,7 +104,7 @@ final class Followers {
             include(replica);
         } else {
             feed.ticksWithoutProgress = 0;
-            compare(feed);
+            feed.compare();
         }
     }
 
@@ -176,16 +139,28 @@ final class Followers {
 
     /** Passes on the library's message with new entries. The library appends them to the log afterwards. */
     void multicast(Message message) {
-        if (!feeds.isEmpty() && log.commitIndex() == log.lastAppended()) {
-            // Guard: the library commits an only voter's entries before the sync, and this message says so.
-            log.flush();
-        }
         LogEntries entries = message.getObject();
+        long bytes = entries.totalSize();
+        appendedBytes += bytes;
         for (Feed feed : feeds.values()) {
-            if (feed.sent == log.lastAppended()
-                    && feed.bytesOnTheirWay < group.shared().settings().window()) {
-                feed.toldCommit = log.commitIndex();
-                feed.send(message, feed.sent + entries.size(), false);
+            if (!feed.isAtEnd() || !feed.hasRoom()) {
+                continue;
+            }
+            if (spares.holds(feed, bytes)) {
+                feed.gather(entries);
+            } else {
+                feed.pass(message, entries.size());
+            }
+        }
+    }
+
+    /** Sends the entries that need not wait any longer. */
+    void sendWaiting() {
+        for (Feed feed : feeds.values()) {
+            if (feed.waitsForThrottle()) {
+                sendFromLog(feed);
+            } else if (feed.gatheredBytes() > 0 && !spares.holds(feed, 0)) {
+                feed.sendGathered();
             }
         }
     }
@@ -204,21 +179,8 @@ final class Followers {
         if (feed == null) {
             return false;
         }
-        feed.knownCommit = result.commitIndex();
-        if (result.success()) {
-            if (result.index() > feed.match || result.index() == log.lastAppended()) {
-                feed.ticksWithoutProgress = 0;
-            }
-            feed.match = Math.max(feed.match, result.index());
-            feed.sent = Math.max(feed.sent, result.index());
-            feed.forgetUpTo(result.index());
-        } else if (result.index() != feed.refusedAt) { // the other messages on their way are refused at the same index
-            feed.refusedAt = result.index();
-            feed.match = Math.min(feed.match, result.index());
-            feed.sent = result.index();
-            feed.forgetUpTo(Long.MAX_VALUE);
-        }
-        if (feed.onItsWay.isEmpty() && feed.sent < log.lastAppended()) {
+        feed.answered(result);
+        if (feed.isIdle() && !feed.isAtEnd()) {
             sendFromLog(feed);
         }
         return feed.counts;
@@ -239,62 +201,25 @@ final class Followers {
      * the feed go on.
      */
     private void sendFromLog(Feed feed) {
-        if (!feed.isVoter && log.commitIndex() < group.raft().termStart()) {
-            return;
+        if (feed.isVoter || log.commitIndex() >= group.raft().termStart()) {
+            feed.sendFromLog(isThrottled(feed), appendedBytes);
         }
-        long beforeStart = log.firstAppended() - 1;
-        if (feed.sent < beforeStart) {
-            GuardedRaft raft = group.raft();
-            Message snapshot = new SnapshotPayload(log.bounds().startOffset(), log.storedSnapshot())
-                    .toMessage()
-                    .putHeader(
-                            GuardedRaft.ID,
-                            new InstallSnapshotRequest(
-                                    raft.currentTerm(), raft.leader(), beforeStart, log.termAt(beforeStart)));
-            feed.send(snapshot, beforeStart, true);
-            return;
-        }
-        boolean isShort = group.shared().catchUpBytes().get() >= CatchUpBudget.BYTES;
-        int maxMessage = group.shared().settings().maxMessage();
-        EntryRun run = log.read(feed.sent + 1, isShort ? Math.min(SMALL_READ, maxMessage) : maxMessage);
-        LogEntries entries = new LogEntries();
-        run.batches().forEach(batch -> entries.add(StoreLog.entryOf(batch.buffer())));
-        feed.send(append(feed, run.firstIndex() - 1, entries), run.nextIndex() - 1, true);
     }
 
-    /** Sends an empty append. The follower learns the commit index, and refuses if a message before was lost. */
-    private void compare(Feed feed) {
-        feed.refusedAt = -1;
-        long index = Math.max(feed.sent, log.firstAppended() - 1);
-        group.outbox().send(feed.address, append(feed, index, new LogEntries()));
-    }
-
-    private Message append(Feed feed, long prevIndex, LogEntries entries) {
-        GuardedRaft raft = group.raft();
-        feed.toldCommit = log.commitIndex();
-        long term = raft.currentTerm();
-        long entryTerm = entries.size() == 0 ? term : entries.iterator().next().term();
-        return new ObjectMessage(feed.address, entries)
-                .putHeader(
-                        GuardedRaft.ID,
-                        new AppendEntriesRequest(
-                                raft.leader(), term, prevIndex, log.termAt(prevIndex), entryTerm, feed.toldCommit));
+    private boolean isThrottled(Feed feed) {
+        return throttled.includes(feed.replica, log.voters(), log.commitIndex(), log.lastAppended());
     }
 
     /** Tells the commit index at once to followers that have not been told. */
     void tellCommit() {
-        for (Feed feed : feeds.values()) {
-            if (feed.toldCommit < log.commitIndex() && feed.sent == log.lastAppended()) {
-                compare(feed);
-            }
-        }
+        feeds.values().forEach(Feed::tellCommit);
     }
 
     /** Asks each follower that makes no progress where it stands, less and less often. */
     void tick() {
         for (BrokerId replica : List.copyOf(feeds.keySet())) {
             Feed feed = feed(replica);
-            if (feed.isUpToDate()) {
+            if (feed.isUpToDate() || feed.waitsForThrottle()) {
                 continue;
             }
             int ticks = ++feed.ticksWithoutProgress;
@@ -305,12 +230,10 @@ final class Followers {
                 learners.remove(replica);
                 endFeed(replica);
             } else if (ticks % LONGEST_PAUSE_TICKS == 0) {
-                feed.counts = false; // until its next answer
-                feed.forgetUpTo(Long.MAX_VALUE); // frees the broker's budget; nothing is sent before that answer
-                feed.sent = Math.min(feed.sent, log.lastAppended() - 1);
-                compare(feed);
-            } else if (Integer.bitCount(ticks) == 1 && (ticks > 1 || feed.onItsWay.isEmpty())) {
-                compare(feed);
+                feed.pause();
+                feed.compare();
+            } else if (Integer.bitCount(ticks) == 1 && (ticks > 1 || feed.isIdle())) {
+                feed.compare();
             }
         }
     }
@@ -329,18 +252,20 @@ final class Followers {
         return feeds.containsKey(replica) && feed(replica).counts;
     }
 
-    /** Whether a replica counts, and was sent the whole log. */
+    /** Whether a replica counts, and gets each new entry. The replica needs an entry of this term to vote after an unclean election. */
     boolean keepsUp(BrokerId replica) {
-        return counts(replica) && feed(replica).match > 0 && feed(replica).sent == log.lastAppended();
+        return counts(replica)
+                && feed(replica).match() >= group.raft().termStart()
+                && feed(replica).isAtEnd();
     }
 
     boolean hasAll(BrokerId replica) {
-        return counts(replica) && feed(replica).match == log.lastAppended();
+        return counts(replica) && feed(replica).match() == log.lastAppended();
     }
 
     Map<BrokerId, Long> matchIndexes() {
         Map<BrokerId, Long> matches = new HashMap<>();
-        feeds.forEach((replica, feed) -> matches.put(replica, feed.match));
+        feeds.forEach((replica, feed) -> matches.put(replica, feed.match()));
         return matches;
     }
 }

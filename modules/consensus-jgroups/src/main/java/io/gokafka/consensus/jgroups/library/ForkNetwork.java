@@ -7,6 +7,7 @@ import io.gokafka.consensus.jgroups.stack.SubView;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Message;
@@ -17,11 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class ForkNetwork extends Protocol implements Network {
     private final String group;
     private final SubView subView;
+    private final Executor sends;
     private volatile @Nullable LibraryReplica replica;
     private @Nullable MainChannel channel;
     private boolean closed;
 
-    ForkNetwork(BrokerId self, GroupSpec spec) {
+    /** @param sends hands messages to the channel, in their order */
+    ForkNetwork(BrokerId self, GroupSpec spec, Executor sends) {
+        this.sends = sends;
         group = spec.id().value();
         subView = new SubView(self, spec.initialVoters());
     }
@@ -61,7 +65,7 @@ final class ForkNetwork extends Protocol implements Network {
     @Override
     public void send(Message message) {
         message.clearFlag(Message.Flag.OOB).setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC);
-        down_prot.down(message);
+        sends.execute(() -> down_prot.down(message));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.VotersEntry;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
 import io.gokafka.raft.rules.Quorum;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -21,11 +22,10 @@ import java.util.concurrent.locks.Condition;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.View;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One replica: the library's protocols, the parts around them, and the order in which they run. After each batch of messages and
- * proposals, {@link #settle} syncs the log, and only then reports what has happened.
+ * proposals, {@link #settle} begins a sync, and reports what is durable.
  *
  * <p><b>Threading.</b> For the holder of the group's lock, except {@link #status} and {@link #hasCaughtUp}.
  */
@@ -37,6 +37,12 @@ final class Group {
 
         /** A condition of the group's lock. */
         Condition newCondition();
+
+        /** Runs a task in the mailbox after a delay. */
+        void after(Duration delay, Runnable task);
+
+        /** Makes the group settle soon. For any thread. */
+        void wake();
     }
 
     /** An organiser may name a leader that reaches no majority. That leader has so long to pass its log on, so that another voter can win. */
@@ -57,6 +63,8 @@ final class Group {
     private final Refill refill;
     private final PlannedTerms plans;
     private final Proposals proposals;
+    private final Recovery recovery;
+    private final Reports reports;
 
     private List<BrokerId> votersInView = List.of();
     private long views;
@@ -69,9 +77,6 @@ final class Group {
     /** The first term of its uninterrupted leadership, or 0. A planned election does not interrupt it. */
     private long ledSince;
 
-    private @Nullable Role toldRole;
-    private long toldCommit;
-    private volatile GroupStatus status;
     private volatile boolean hasCaughtUp;
     private boolean over;
 
@@ -93,7 +98,8 @@ final class Group {
         refill = new Refill(this, log);
         plans = new PlannedTerms(this, log);
         proposals = new Proposals(this, log);
-        status = new GroupStatus(role(), log.voters(), log.commitIndex(), log.highWatermark(), Map.of());
+        recovery = new Recovery(this, log);
+        reports = new Reports(log, listener, role());
     }
 
     /** Shows the library the voters that can be reached, and this replica. The first view also brings this replica's address. */
@@ -135,13 +141,13 @@ final class Group {
 
     void forgetLeader() {
         raft.setLeaderAndTerm(null);
+        observe();
     }
 
     /** The leader lets the other voters elect a successor, without a write to its own disk. */
     void resign() {
         search.abstain();
         forgetLeader();
-        observe();
         publish();
         failWaiting();
     }
@@ -188,8 +194,9 @@ final class Group {
     /** Does all that is due after a batch of events. */
     void settle() {
         if (ledSince == 0 && leader().isPresent() && shared.health().hasSlowDisk()) {
-            publishRole(role()); // clients learn the leader while the term is being stored
+            reports.role(role(), Map.of()); // clients learn the leader while the term is being stored
         }
+        raft.commitDurable();
         outbox.flush();
         if (leader().filter(leader -> !isAddressOf(leader, raft.leader())).isPresent()) {
             forgetLeader(); // its broker has left the view, or was restarted
@@ -219,9 +226,10 @@ final class Group {
         }
         if (proposals.hasWaiting() && !plans.holdsProposals()) {
             proposals.append(ledSince);
-            log.flush(); // the followers sync meanwhile, and their answers wait in the mailbox
+            log.requestSync();
             publish();
         }
+        followers.sendWaiting();
         confirmations.step();
         if (spec.promptCommits()) {
             followers.tellCommit();
@@ -236,8 +244,8 @@ final class Group {
         }
     }
 
-    /** Tells the broker the role and the commit index. The log is synced. */
-    private void publish() {
+    /** Tells the broker the role and the commit index. */
+    void publish() {
         boolean isInPlannedElection = ledSince != 0 && election.isOrganising() && plans.isPlanned(raft.currentTerm());
         if (leadingTerm == 0 && isInPlannedElection) {
             return; // for the broker, this replica still leads the term before
@@ -247,28 +255,15 @@ final class Group {
             followers.resign().forEach(replica -> outbox.send(replica, standing(false)));
         }
         Role role = role();
-        publishRole(role);
+        reports.role(role, followers.matchIndexes());
         publishCommit();
         plans.settle(role);
     }
 
-    private void publishRole(Role role) {
-        status = new GroupStatus(
-                role, log.voters(), status.commitIndex(), status.highWatermark(), followers.matchIndexes());
-        if (!role.equals(toldRole)) {
-            toldRole = role;
-            listener.onRole(role);
-        }
-    }
-
     private void publishCommit() {
-        long commit = log.commitIndex();
-        if (commit > toldCommit) {
-            toldCommit = commit;
-            status = new GroupStatus(status.role(), status.voters(), commit, log.highWatermark(), status.matchIndex());
-            listener.onCommit(commit, status.highWatermark());
-        }
-        proposals.complete(commit);
+        raft.commitDurable();
+        reports.commit();
+        proposals.complete(log.commitIndex());
     }
 
     private Role role() {
@@ -310,16 +305,12 @@ final class Group {
         told.remove(self());
         told.forEach(replica -> network.addressOf(replica)
                 .ifPresent(address -> network.send(new Note.Leaving().on(new EmptyMessage(address)))));
-        status = new GroupStatus(
-                new Role.Follower(status.role().term(), Optional.empty()),
-                status.voters(),
-                status.commitIndex(),
-                status.highWatermark(),
-                Map.of());
+        reports.ended();
         proposals.failAppended("the replica stopped before the commit: " + why.getMessage());
         proposals.failWaiting(why);
         confirmations.failReads(why);
         plans.failAll(why);
+        recovery.election().end(why);
     }
 
     Note.Standing standing(boolean wantsAnswer) {
@@ -328,14 +319,16 @@ final class Group {
                 wantsAnswer,
                 election.isOrganising() ? Optional.of(self()) : leader(),
                 log.voters().contains(self()) && reachesMajority,
-                log.isBlank() || search.abstains(),
+                log.isBlank() || search.abstains() || recovery.isLeftBehind(),
                 mayBegin(),
                 log.bounds().lastTerm());
     }
 
     /** Whether this replica may help to elect the group's first leader. */
     boolean mayBegin() {
-        return log.isEmpty() && (!log.isBlank() || spec.mayBeNew().getAsBoolean());
+        return log.isEmpty()
+                && !recovery.isLeftBehind()
+                && (!log.isBlank() || spec.mayBeNew().getAsBoolean());
     }
 
     Optional<BrokerId> leader() {
@@ -360,13 +353,21 @@ final class Group {
         return others;
     }
 
-    void runOnOwnThread(Runnable task) {
-        threads.runOnOwnThread(task);
+    Threads threads() {
+        return threads;
+    }
+
+    GroupSpec spec() {
+        return spec;
+    }
+
+    Recovery recovery() {
+        return recovery;
     }
 
     /** For any thread. */
     GroupStatus status() {
-        return status;
+        return reports.status();
     }
 
     /** For any thread. */

@@ -83,7 +83,7 @@ final class GuardedElection extends ELECTION {
         round = next;
         long term = raft.currentTerm();
         Address leader = raft.leader();
-        group.runOnOwnThread(() -> {
+        group.threads().runOnOwnThread(() -> {
             if (raft.currentTerm() == term && Objects.equals(raft.leader(), leader)) {
                 store.endBlank(); // a blank replica organises only the group's first election
                 runVotingProcess();
@@ -151,7 +151,8 @@ final class GuardedElection extends ELECTION {
     /** Hands a message to the library, unless a guard drops it. */
     void receive(Message message, RaftHeader header) {
         boolean passes = switch (header) {
-            case VoteRequest _ -> !group.search().abstains() && mayVoteFor(message);
+            case VoteRequest _ ->
+                !group.search().abstains() && !group.recovery().isLeftBehind() && mayVoteFor(message);
             // Guard: the library counts a vote of an earlier round, which describes an outdated log.
             case VoteResponse _ -> header.currTerm() == roundTerm;
             // Guard: a repeated announcement would make a replica lead the same term twice, with another log.

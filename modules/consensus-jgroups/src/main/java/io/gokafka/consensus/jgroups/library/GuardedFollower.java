@@ -1,15 +1,15 @@
 package io.gokafka.consensus.jgroups.library;
 
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.raft.replica.NewEntries;
+import io.gokafka.raft.replica.UncleanElection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jgroups.Address;
-import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
-import org.jgroups.protocols.raft.AppendEntriesResponse;
 import org.jgroups.protocols.raft.AppendResult;
 import org.jgroups.protocols.raft.Follower;
 import org.jgroups.protocols.raft.LogEntries;
@@ -47,8 +47,26 @@ final class GuardedFollower extends Follower {
     }
 
     /** Up to this index, the log is known to equal the log of the present term's leader. */
-    long verified() {
-        return Math.max(log.commitIndex(), verifiedInTerm == raft.currentTerm() ? verified : 0);
+    private long verified() {
+        return Math.max(
+                followsUncleanLeader() ? 0 : log.commitIndex(), verifiedInTerm == raft.currentTerm() ? verified : 0);
+    }
+
+    /** Up to this index, the log equals the leader's log and is durable. */
+    long matched() {
+        return Math.min(verified(), log.durable());
+    }
+
+    /** Such a leader may lack entries that this replica has committed. */
+    private boolean followsUncleanLeader() {
+        return ReplicaGroup.wasLedAloneBetween(log.bounds().lastTerm(), raft.currentTerm());
+    }
+
+    /** Whether this log has a leader's entry (Raft, section 5.3). The dropped entries were committed, so each elected leader has those. */
+    private boolean has(long index, long term) {
+        return index < log.firstAppended() - 1
+                ? index <= verified()
+                : index <= log.lastAppended() && log.termAt(index) == term;
     }
 
     /**
@@ -57,7 +75,7 @@ final class GuardedFollower extends Follower {
      */
     boolean hasReachedLeader() {
         long term = raft.currentTerm();
-        return term > 0 && firstCommitTerm == term && verified() >= firstCommit && log.termAt(verified()) == term;
+        return term > 0 && firstCommitTerm == term && matched() >= firstCommit && log.termAt(matched()) == term;
     }
 
     private void verify(long index) {
@@ -82,11 +100,15 @@ final class GuardedFollower extends Follower {
             firstCommitTerm = raft.currentTerm();
             firstCommit = leaderCommit;
         }
-        if (!log.has(prevIndex, prevTerm)) {
-            return refuse(prevIndex);
-        }
+        AppendResult result =
+                has(prevIndex, prevTerm) ? append(entries, leader, prevIndex, leaderCommit) : refuse(prevIndex);
+        group.outbox().answer(leader, result);
+        return result;
+    }
+
+    private AppendResult append(@Nullable LogEntries entries, Address leader, long prevIndex, long leaderCommit) {
         NewEntries fresh = parse(prevIndex, entries);
-        fresh.skipWhile(log::has);
+        fresh.skipWhile(this::has);
         long known = fresh.firstIndex() - 1;
         verify(known);
         LogEntries toAppend = new LogEntries();
@@ -121,17 +143,15 @@ final class GuardedFollower extends Follower {
             return new AppendResult(AppendResult.Result.FAIL_ENTRY_NOT_FOUND, log.lastAppended());
         }
         checkNotCommitted(prevIndex);
+        long settled = Math.max(verified(), log.commitIndex());
         return new AppendResult(
-                AppendResult.Result.FAIL_CONFLICTING_PREV_TERM, Math.max(verified(), prevIndex - STEP_BACK));
+                AppendResult.Result.FAIL_CONFLICTING_PREV_TERM, Math.max(settled, prevIndex - STEP_BACK));
     }
 
-    /** Raft excludes a conflict with a committed entry (section 5.4.3), so other replicas have lost that entry. */
     private void checkNotCommitted(long conflict) {
         if (conflict <= log.commitIndex()) {
-            throw new IllegalStateException("the log of the leader of term " + raft.currentTerm() + " differs at index "
-                    + conflict + " from this replica's log, which is committed up to " + log.commitIndex()
-                    + ": other replicas have lost committed entries. To follow the others and keep this log,"
-                    + " stop the broker, and run 'gokafka storage rejoin DIR --keep-only-replicas'");
+            throw UncleanElection.diverged(
+                    conflict, raft.currentTerm(), log.bounds().lastTerm(), log.commitIndex());
         }
     }
 
@@ -161,7 +181,7 @@ final class GuardedFollower extends Follower {
     @Override
     public void handleInstallSnapshotRequest(Message message, Address leader, long index, long term) {
         raft.leader(leader);
-        if (!log.has(index, term)) {
+        if (!has(index, term)) {
             checkNotCommitted(index);
             SnapshotPayload payload = SnapshotPayload.of(message);
             boolean isNews = payload.snapshot().index() > log.snapshots().index();
@@ -171,9 +191,6 @@ final class GuardedFollower extends Follower {
             }
         }
         verify(index);
-        AppendResult result = new AppendResult(AppendResult.Result.OK, verified()).commitIndex(log.commitIndex());
-        raft.getDownProtocol()
-                .down(new EmptyMessage(leader)
-                        .putHeader(GuardedRaft.ID, new AppendEntriesResponse(raft.currentTerm(), result)));
+        group.outbox().answer(leader, new AppendResult(AppendResult.Result.OK, verified()));
     }
 }

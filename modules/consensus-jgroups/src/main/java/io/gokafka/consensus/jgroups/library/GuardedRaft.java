@@ -34,6 +34,9 @@ final class GuardedRaft extends RAFT {
     private List<BrokerId> voters = List.of();
     private long termStart;
 
+    /** The index that the library has last wanted to commit. */
+    private long counted;
+
     GuardedRaft(Group group, StoreLog store, BrokerId self) {
         this.group = group;
         this.store = store;
@@ -108,6 +111,27 @@ final class GuardedRaft extends RAFT {
         termStart = last_appended + 1;
     }
 
+    /** Guard: the library counts a leader's own entries as it appends them. So the commit index waits for this replica's sync. */
+    @Override
+    protected RAFT commitLogTo(long index, boolean serializeResponse) {
+        counted = Math.max(counted, Math.min(index, last_appended));
+        return super.commitLogTo(Math.min(counted, store.durable()), serializeResponse);
+    }
+
+    /** Commits the entries that have waited only for this replica's sync. */
+    void commitDurable() {
+        if (counted > commit_index) {
+            commitLogTo(counted, false);
+        }
+    }
+
+    /** The leader of an unclean election may replace entries that a majority had. */
+    @Override
+    protected void deleteAllLogEntriesStartingFrom(long index) {
+        counted = Math.min(counted, index - 1);
+        super.deleteAllLogEntriesStartingFrom(index);
+    }
+
     /** Only a leader's own entries have requests to complete. A replica that was just opened would else visit its whole log. */
     @Override
     protected long applyCommits(long toIndex, boolean serializeResponse) {
@@ -127,6 +151,7 @@ final class GuardedRaft extends RAFT {
         store.install(snapshot, index, term, nextOffset);
         last_appended = index;
         commit_index = index;
+        counted = index;
     }
 
     /** The library makes its roles with {@code new}, so the guarded subclasses take their places afterwards. */

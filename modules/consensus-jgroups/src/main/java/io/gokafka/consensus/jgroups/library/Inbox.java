@@ -1,6 +1,8 @@
 package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.replica.BrokerThrottle;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +80,24 @@ final class Inbox {
                     group.plans().change(voters, new CompletableFuture<>());
                 }
             }
+            case Note.Common(RaftMessage message) -> common(from, message);
             case Note.Candidacy _, Note.Uncounted _ -> {} // these mean something only on the library's messages
+        }
+    }
+
+    private void common(BrokerId from, RaftMessage message) {
+        BrokerThrottle throttle = group.shared().throttle();
+        switch (message) {
+            case RaftMessage.VoteRequest request ->
+                group.outbox().send(from, new Note.Common(group.recovery().preVote(request.term())));
+            case RaftMessage.VoteResponse response ->
+                group.recovery().election().onVoteResponse(from, response);
+            case RaftMessage.Throttled(long term, int bytes, boolean forced) -> {
+                long debt = throttle.received(bytes, forced);
+                group.outbox().send(from, new Note.Common(new RaftMessage.ThrottleDebt(term, debt)));
+            }
+            case RaftMessage.ThrottleDebt debt -> throttle.told(from, debt.bytes());
+            default -> {} // the library has its own messages for the rest
         }
     }
 

@@ -9,51 +9,50 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.consensus.jgroups.stack.ChannelConsensus;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
-import io.gokafka.consensus.jgroups.stack.SystemTimers;
 import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.CatchUpBudget;
-import java.time.Duration;
+import io.gokafka.raft.replica.GroupLoop;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One broker's channel and its groups. Safe for use by several threads. */
 final class JGroupsRaftConsensus extends ChannelConsensus {
-    private static final Duration CHECK_LEADERS = Duration.ofSeconds(10);
 
     private final Shared shared;
-    private final SystemTimers timers = new SystemTimers("consensus-timer");
     private final Map<LogId, LibraryReplica> groups = new ConcurrentHashMap<>();
     private boolean closed;
 
     JGroupsRaftConsensus(ConsensusContext context, RaftSettings settings, MainChannel channel) {
-        super(channel);
-        ThreadFactory threads = Thread.ofVirtual().name("jgroups-raft").factory();
+        super(context.self(), channel);
         shared = new Shared(
                 context.self(),
                 context.durability(),
                 settings,
                 timers,
-                task -> threads.newThread(task).start(),
+                executor,
                 channel.electionRate(),
                 new CatchUpBudget(CatchUpBudget.BYTES),
                 new AtomicLong(),
+                throttle,
+                new AnswerTimes(),
                 channel.monitor());
-        timers.every(CHECK_LEADERS, () -> groups.values().forEach(LibraryReplica::checkLeader));
+        housekeep(groups.values(), LibraryReplica::housekeep);
     }
 
     @Override
     public ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener listener) {
-        ForkNetwork network = new ForkNetwork(shared.self(), spec);
+        GroupLoop loop = nextLoop();
+        ForkNetwork network = new ForkNetwork(shared.self(), spec, loop::send);
         LibraryReplica replica;
         synchronized (groups) {
             if (closed || groups.containsKey(spec.id())) {
                 String why = closed ? " cannot be opened any more: consensus is closed" : " is open already";
                 throw new ConsensusException.Refused("group " + spec.id() + why, null);
             }
-            replica = new LibraryReplica(shared, spec, store, listener, network, () -> {
+            replica = new LibraryReplica(shared, spec, store, listener, network, loop, () -> {
                 network.disconnect();
                 groups.remove(spec.id());
             });
@@ -70,7 +69,6 @@ final class JGroupsRaftConsensus extends ChannelConsensus {
             closed = true;
         }
         List.copyOf(groups.values()).forEach(LibraryReplica::close);
-        channel.close();
-        timers.close();
+        leave();
     }
 }

@@ -57,9 +57,4 @@ public final class JGroupsRaftProvider implements ConsensusProvider {
     public boolean supportsSecurity() {
         return true;
     }
-
-    @Override
-    public boolean supportsLeadAlone() {
-        return false;
-    }
 }

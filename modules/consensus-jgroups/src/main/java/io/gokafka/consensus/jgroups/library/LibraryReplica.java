@@ -8,9 +8,11 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.consensus.ReplicaListener;
+import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.replica.ByteBudget;
+import io.gokafka.raft.replica.GroupLoop;
 import io.gokafka.raft.replica.Mailbox;
 import java.time.Duration;
 import java.util.Collection;
@@ -55,14 +57,15 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
             ReplicaStore store,
             ReplicaListener listener,
             Network network,
+            GroupLoop loop,
             Runnable onEnd) {
         this.shared = shared;
         this.id = spec.id();
         this.listener = listener;
         this.onEnd = onEnd;
-        mailbox = new Mailbox(task -> shared.threads().execute(() -> locked(task)), this::settle, this::failed);
+        mailbox = new Mailbox(task -> loop.execute(() -> locked(task)), this::settle, this::failed);
         inFlight = new ByteBudget(shared.settings().maxInFlight(), shared.inFlight());
-        log = new StoreLog(spec, store, shared.durability());
+        log = new StoreLog(spec, store, shared.durability(), mailbox, loop::sync);
         group = new Group(shared, spec, log, listener, network, this);
         inbox = new Inbox(group, log);
     }
@@ -70,7 +73,7 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
     /** Tells the listener what the store remembers. */
     void start() {
         shared.electionRate().count(shared.timers().nanos());
-        mailbox.post(() -> {});
+        mailbox.wake();
     }
 
     void received(BrokerId from, Message message) {
@@ -86,8 +89,14 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         mailbox.post(group::viewChanged);
     }
 
-    void checkLeader() {
-        if (!group.status().isLeader()) {
+    /** Periodic upkeep, which costs an idle leader no task. */
+    void housekeep(boolean checkLeader) {
+        if (group.status().role() instanceof Role.Leader leader) {
+            if (ReplicaGroup.wasLedAloneBetween(
+                    leader.term(), group.spec().lastTerm().getAsLong())) {
+                mailbox.post(group.recovery()::stepDownIfLeftBehind);
+            }
+        } else if (checkLeader) {
             mailbox.post(group.search()::checkLeader);
         }
     }
@@ -127,31 +136,50 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         return lock.newCondition();
     }
 
+    @Override
+    public void after(Duration delay, Runnable task) {
+        shared.timers().after(delay, () -> mailbox.post(task));
+    }
+
+    @Override
+    public void wake() {
+        mailbox.wake();
+    }
+
     private void settle() {
         group.settle();
         if (!tickIsScheduled && group.needsTick()) {
             tickIsScheduled = true;
-            shared.timers()
-                    .after(
-                            TICK,
-                            () -> mailbox.post(() -> {
-                                tickIsScheduled = false;
-                                group.tick();
-                            }));
+            after(TICK, () -> {
+                tickIsScheduled = false;
+                group.tick();
+            });
         }
     }
 
     @Override
     public Proposal propose(RecordBatch batch, long expectedTerm) {
-        return propose(batch, expectedTerm, false);
+        return propose(batch, expectedTerm, false, Proposals.ANY_OFFSET);
     }
 
     @Override
     public Proposal proposeIfLedSince(RecordBatch batch, long term) {
-        return propose(batch, term, true);
+        return propose(batch, term, true, Proposals.ANY_OFFSET);
     }
 
-    private Proposal propose(RecordBatch batch, long term, boolean orLater) {
+    @Override
+    public Proposal proposeAt(RecordBatch batch, long expectedTerm, long baseOffset) {
+        return baseOffset < 0
+                ? Proposal.failed(new ConsensusException.Refused("an offset is 0 or more, not " + baseOffset, null))
+                : propose(batch, expectedTerm, false, baseOffset);
+    }
+
+    @Override
+    public boolean canProposeAt() {
+        return true;
+    }
+
+    private Proposal propose(RecordBatch batch, long term, boolean orLater, long offset) {
         if (over != null) {
             return Proposal.failed(whyOver());
         }
@@ -161,7 +189,7 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         }
         Proposal proposal = new Proposal(new CompletableFuture<>(), new CompletableFuture<>());
         var _ = proposal.committed().whenComplete((_, _) -> inFlight.giveBack(bytes));
-        Proposals.Waiting waiting = new Proposals.Waiting(batch, term, orLater, proposal);
+        Proposals.Waiting waiting = new Proposals.Waiting(batch, term, orLater, offset, proposal);
         mailbox.post(() -> group.proposals().add(waiting), () -> waiting.fail(whyOver()));
         return proposal;
     }
@@ -208,8 +236,20 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
 
     @Override
     public CompletableFuture<BrokerId> leadAlone(Collection<BrokerId> replicas) {
-        return CompletableFuture.failedFuture(new ConsensusException.Refused(
-                "consensus=" + JGroupsRaftProvider.NAME + " cannot lead without a majority", null));
+        return recover(replicas, true);
+    }
+
+    @Override
+    public CompletableFuture<BrokerId> leadAloneWithoutLoss(Collection<BrokerId> replicas) {
+        return recover(replicas, false);
+    }
+
+    private CompletableFuture<BrokerId> recover(Collection<BrokerId> replicas, boolean acceptsLoss) {
+        CompletableFuture<BrokerId> done = new CompletableFuture<>();
+        mailbox.post(
+                () -> group.recovery().election().lead(replicas, acceptsLoss, done),
+                () -> done.completeExceptionally(whyOver()));
+        return done;
     }
 
     @Override
@@ -269,11 +309,21 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         } finally {
             shared.threads().execute(() -> {
                 try {
+                    locked(this::awaitLastSync);
                     onEnd.run();
                 } finally {
                     ended.complete(null);
                 }
             });
+        }
+    }
+
+    /** The broker may close the store once the replica has ended. */
+    private void awaitLastSync() {
+        try {
+            log.awaitRunningSync();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.WARNING, "the last sync of " + id + " has failed", e);
         }
     }
 

@@ -2,6 +2,8 @@ package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.consensus.jgroups.stack.RpcHeader;
+import io.gokafka.raft.message.MessageCodec;
+import io.gokafka.raft.message.RaftMessage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -27,7 +29,7 @@ sealed interface Note {
      * @param wantsAnswer whether the receiver shall answer with its own standing; a leader also sends its log to who asks
      * @param leader the leader that the replica can reach, or the replica itself while it organises an election
      * @param voter whether the replica is a voter by its own log, and reaches a majority of those voters
-     * @param blank whether the replica gives no vote: it has no stored vote, or has just resigned
+     * @param blank whether the replica gives no vote: it has no stored vote, has just resigned, or has missed an unclean election
      * @param mayBegin whether the replica knows of no entry of the group
      * @param lastTerm the term of its last entry
      */
@@ -69,6 +71,9 @@ sealed interface Note {
 
     /** A former leader asks its successor to finish a change of voters. */
     record ChangeVoters(long term, List<BrokerId> voters) implements Note {}
+
+    /** A message of the code that both consensus plugins share: unclean elections and throttles. */
+    record Common(RaftMessage message) implements Note {}
 
     /** Puts this note on a message. */
     default Message on(Message message) {
@@ -119,10 +124,14 @@ sealed interface Note {
                 write(out, 8, term);
                 writeBrokers(out, voters);
             }
+            case Common(RaftMessage message) -> {
+                write(out, 9);
+                out.write(MessageCodec.encode(message));
+            }
         }
     }
 
-    private static Note read(DataInput in) throws IOException {
+    private static Note read(DataInputStream in) throws IOException {
         byte kind = in.readByte();
         return switch (kind) {
             case 0 ->
@@ -142,6 +151,7 @@ sealed interface Note {
             case 6 -> new GoalWanted(in.readLong(), in.readLong());
             case 7 -> new Goal(in.readLong(), in.readLong(), in.readLong());
             case 8 -> new ChangeVoters(in.readLong(), readBrokers(in));
+            case 9 -> new Common(MessageCodec.decode(in.readAllBytes()));
             default -> throw new IOException("a note of kind " + kind + " is unknown");
         };
     }

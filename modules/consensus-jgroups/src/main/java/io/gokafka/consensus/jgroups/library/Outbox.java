@@ -7,6 +7,7 @@ import org.jgroups.Header;
 import org.jgroups.Message;
 import org.jgroups.protocols.raft.AppendEntriesRequest;
 import org.jgroups.protocols.raft.AppendEntriesResponse;
+import org.jgroups.protocols.raft.AppendResult;
 import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +20,17 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threading.</b> For the holder of the group's lock.
  */
 final class Outbox extends Protocol {
+    private record Answer(Address leader, long term, AppendResult result) {}
+
     private final Group group;
     private final StoreLog store;
     private final Network network;
 
     /** The answer to the latest request. It replaces earlier answers, whose entries that request may have deleted. */
-    private @Nullable Message answer;
+    private @Nullable Answer answer;
+
+    /** The durable index at the last {@link #flush}. */
+    private long durableBefore;
 
     Outbox(Group group, StoreLog store, Network network) {
         this.group = group;
@@ -36,8 +42,9 @@ final class Outbox extends Protocol {
     public @Nullable Object down(Message message) {
         Header header = message.getHeader(GuardedRaft.ID);
         if (header instanceof AppendEntriesResponse) {
-            answer = message;
-        } else if (header instanceof AppendEntriesRequest) {
+            return null; // flush() sends the result, as far as the log is durable
+        }
+        if (header instanceof AppendEntriesRequest) {
             group.followers().multicast(message);
         } else if (message.getDest() != null) {
             send(message.getDest(), message);
@@ -47,14 +54,34 @@ final class Outbox extends Protocol {
         return null;
     }
 
-    /** Syncs the log, and then answers the leader. */
+    /** Keeps a follower's result for {@link #flush}. */
+    void answer(Address leader, AppendResult result) {
+        answer = new Answer(leader, store.currentTerm(), result);
+    }
+
+    /** Begins a sync, and answers the leader. While the log grows, each sync is acknowledged up to its own end. */
     void flush() {
-        store.flush();
-        Message waiting = answer;
-        answer = null;
-        if (waiting != null) {
-            network.send(store.isBlank() ? new Note.Uncounted().on(waiting) : waiting);
+        store.requestSync();
+        Answer waiting = answer;
+        long durable = store.durable();
+        boolean hasSynced = durable > durableBefore;
+        durableBefore = durable;
+        if (waiting == null) {
+            return;
         }
+        if (!waiting.result().success() || waiting.result().index() <= durable) {
+            answer = null;
+            respond(waiting, waiting.result());
+        } else if (hasSynced) {
+            respond(waiting, new AppendResult(AppendResult.Result.OK, durable));
+        }
+    }
+
+    private void respond(Answer to, AppendResult result) {
+        Message response = new EmptyMessage(to.leader())
+                .putHeader(
+                        GuardedRaft.ID, new AppendEntriesResponse(to.term(), result.commitIndex(store.commitIndex())));
+        network.send(store.isBlank() ? new Note.Uncounted().on(response) : response);
     }
 
     void send(Address to, Message message) {

@@ -92,6 +92,12 @@ final class PlannedTerms {
         return isPlanned(term) ? plannedVoters : log.voters();
     }
 
+    /** This replica is the only voter of a term that it is about to begin. */
+    void beginAlone(long term) {
+        plannedTerm = term;
+        plannedVoters = List.of(group.self());
+    }
+
     /** Takes the next step. Only on the leader, and not during an election. */
     void lead() {
         holdsProposals = false;

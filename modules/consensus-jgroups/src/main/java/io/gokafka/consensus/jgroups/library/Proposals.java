@@ -12,13 +12,16 @@ import java.util.Optional;
 
 /** The proposals of a replica, from their arrival to their commit. For the holder of the group's lock. */
 final class Proposals {
+    static final long ANY_OFFSET = -1;
+
     /**
      * A proposal that is not appended yet.
      *
      * @param term as for {@link ReplicaGroup#propose}
      * @param orLater whether a later term will do, as for {@link ReplicaGroup#proposeIfLedSince}
+     * @param offset as for {@link ReplicaGroup#proposeAt}, or {@link #ANY_OFFSET}
      */
-    record Waiting(RecordBatch batch, long term, boolean orLater, Proposal proposal) {
+    record Waiting(RecordBatch batch, long term, boolean orLater, long offset, Proposal proposal) {
         boolean fits(long ledSince, long present) {
             return term == ReplicaGroup.ANY_TERM || term == present || (orLater && ledSince <= term && term < present);
         }
@@ -35,7 +38,7 @@ final class Proposals {
     private final StoreLog log;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final Deque<Appended> uncommitted = new ArrayDeque<>();
-    private final List<Appended> unsynced = new ArrayList<>();
+    private final Deque<Appended> unsynced = new ArrayDeque<>();
 
     Proposals(Group group, StoreLog log) {
         this.group = group;
@@ -72,6 +75,11 @@ final class Proposals {
                 next.fail(new ConsensusException.NotLeader(Optional.of(group.self())));
                 continue;
             }
+            if (next.offset() != ANY_OFFSET && next.offset() != offset) {
+                next.fail(new ConsensusException.Refused(
+                        "the batch is for offset " + next.offset() + ", but the log ends at " + offset, null));
+                continue;
+            }
             next.batch().assign(offset, term);
             batches.add(next.batch());
             Appended appended = new Appended(
@@ -84,10 +92,12 @@ final class Proposals {
         return batches;
     }
 
-    /** The log is synced, and the commit index is published. */
+    /** Reports the durable entries, and the entries up to a commit index that is published. */
     void complete(long commitIndex) {
-        unsynced.forEach(appended -> appended.proposal().appended().complete(appended.entry()));
-        unsynced.clear();
+        while (!unsynced.isEmpty() && unsynced.getFirst().entry().index() <= log.durable()) {
+            Appended first = unsynced.removeFirst();
+            first.proposal().appended().complete(first.entry());
+        }
         while (!uncommitted.isEmpty() && uncommitted.getFirst().entry().index() <= commitIndex) {
             Appended first = uncommitted.removeFirst();
             first.proposal().committed().complete(first.entry());

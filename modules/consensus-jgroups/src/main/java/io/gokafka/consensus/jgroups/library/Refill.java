@@ -39,14 +39,14 @@ final class Refill {
         return goal != null && goal.term() == group.raft().currentTerm();
     }
 
-    /** Does what is due. The log is synced. */
+    /** Does what is due. */
     void step() {
         GuardedRaft raft = group.raft();
         Optional<BrokerId> leader = log.isBlank() ? group.leader() : Optional.empty();
         if (leader.isEmpty()) {
             return;
         }
-        if (goal != null && hasGoal() && raft.follower().verified() >= goal.index()) {
+        if (goal != null && hasGoal() && raft.follower().matched() >= goal.index()) {
             if (raft.votedFor() == null) {
                 raft.votedFor(raft.leader()); // the lost disk may have voted in this term
             }

@@ -3,7 +3,9 @@ package io.gokafka.consensus.jgroups.library;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerHealth;
+import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.Timers;
@@ -26,6 +28,8 @@ record Shared(
         ElectionRate electionRate,
         CatchUpBudget inFlight,
         AtomicLong catchUpBytes,
+        BrokerThrottle throttle,
+        AnswerTimes answerTimes,
         BrokerHealth health) {
     /** Nanoseconds that an election waits for answers. Answers come later while many groups elect. */
     long voteTimeout() {

@@ -16,7 +16,10 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.support.SnapshotCheck;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.raft.replica.LogSyncer;
 import io.gokafka.raft.replica.LogVoters;
+import io.gokafka.raft.replica.Mailbox;
+import io.gokafka.raft.replica.PendingSync;
 import io.gokafka.raft.replica.Snapshots;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -25,6 +28,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.jgroups.Address;
 import org.jgroups.protocols.raft.Log;
@@ -35,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The library's {@link Log} on a {@link ReplicaStore}. The command of an entry is a record batch, so records are stored once.
  *
- * <p><b>Durability.</b> The library's calls make nothing durable. {@link #flush} does, and the group calls it before an answer or a
- * commit becomes known. The library logs and forgets some exceptions, so the first fault is kept and thrown again by {@link #flush}.
+ * <p><b>Durability.</b> The library's calls make nothing durable. {@link #requestSync} and {@link #flush} do. No acknowledgement and
+ * no commit passes {@link #durable}. The library logs and forgets some exceptions, so both methods throw the first fault again.
  *
  * <p><b>Threading.</b> For the holder of the group's lock. No thread that calls it is ever interrupted.
  */
@@ -48,6 +52,7 @@ final class StoreLog implements Log {
     private final LogVoters logVoters;
     private final Snapshots snapshots;
     private final boolean syncs;
+    private final LogSyncer syncer;
 
     /** Ends of recent entries, so that a commit needs no reading. */
     private final Deque<End> ends = new ArrayDeque<>();
@@ -55,14 +60,19 @@ final class StoreLog implements Log {
     private LogBounds bounds;
     private List<BrokerId> voters;
     private long commit;
-    private boolean unsynced;
+    private long durable;
     private Vote vote;
     private Vote storedVote;
     private boolean blank;
     private @Nullable RuntimeException fault;
 
     /** @throws CorruptLogException when the snapshot is missing that has what was dropped from the log */
-    StoreLog(GroupSpec spec, ReplicaStore store, Durability durability) {
+    StoreLog(
+            GroupSpec spec,
+            ReplicaStore store,
+            Durability durability,
+            Mailbox mailbox,
+            Consumer<PendingSync> syncRunner) {
         this.store = store;
         log = store.log();
         logVoters = new LogVoters(spec, log, store.snapshots());
@@ -77,7 +87,8 @@ final class StoreLog implements Log {
                 .map(Snapshot::index)
                 .orElse(bounds.firstIndex() - 1);
         voters = logVoters.latest();
-        unsynced = bounds.durableIndex() < bounds.lastIndex();
+        durable = bounds.durableIndex();
+        syncer = new LogSyncer(log, durability, mailbox, syncRunner, index -> durable = Math.max(durable, index));
         vote = store.votes().load();
         storedVote = vote;
         blank = vote.equals(Vote.NONE);
@@ -113,11 +124,6 @@ final class StoreLog implements Log {
     /** The term of an entry from the one before the log's start on; -1 elsewhere. */
     long termAt(long index) {
         return index == bounds.lastIndex() ? bounds.lastTerm() : log.termAt(index);
-    }
-
-    /** Whether this log has a leader's entry (Raft, section 5.3). What was dropped from the log was committed. */
-    boolean has(long index, long term) {
-        return index < bounds.firstIndex() - 1 || (index <= bounds.lastIndex() && termAt(index) == term);
     }
 
     long offsetAfter(long index) {
@@ -177,20 +183,39 @@ final class StoreLog implements Log {
             if (snapshot.index() > snapshots.index()) {
                 snapshots.store(snapshot);
             }
+            syncer.quiesce();
             log.reset(index + 1, nextOffset, term);
+            durable = index;
             voters = logVoters.latest();
         });
         ends.clear();
         commit = index;
     }
 
-    /** Makes the term, the vote and all entries durable. */
+    /** The last index that is as durable as the broker's {@link Durability} demands. */
+    long durable() {
+        return syncs ? durable : bounds.lastIndex();
+    }
+
+    /** Makes the term and the vote durable, and begins a sync of the new entries. The mailbox runs again after that sync. */
+    void requestSync() {
+        storeVote();
+        if (durable() < bounds.lastIndex()) {
+            syncer.request(bounds.lastIndex());
+        }
+    }
+
+    /** Makes the term, the vote and all entries durable, and waits for the disk. */
     void flush() {
         storeVote();
-        if (unsynced && syncs) {
-            log.sync();
+        syncer.quiesce();
+        if (durable() < bounds.lastIndex()) {
+            durable = log.sync();
         }
-        unsynced = false;
+    }
+
+    void awaitRunningSync() {
+        syncer.quiesce();
     }
 
     /** Makes the term and the vote durable, with one write for both. */
@@ -237,7 +262,7 @@ final class StoreLog implements Log {
     public long append(long index, LogEntries entries) {
         List<ByteBuffer> batches = new ArrayList<>(entries.size());
         entries.forEach(entry -> batches.add(batchOf(entry).buffer()));
-        unsynced = true;
+
         change(() -> log.append(index, batches));
         long last = index - 1;
         for (LogEntry entry : entries) {
@@ -259,7 +284,9 @@ final class StoreLog implements Log {
     @Override
     public void deleteAllEntriesStartingFrom(long index) {
         change(() -> {
+            syncer.quiesce();
             log.truncateSuffix(index);
+            durable = Math.min(durable, index - 1);
             voters = logVoters.latest();
         });
         ends.removeIf(end -> end.index() >= index);

@@ -4,18 +4,82 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.Throttles;
+import io.gokafka.raft.replica.BrokerThrottle;
+import io.gokafka.raft.replica.GroupLoop;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** What both consensus plugins leave to the broker's channel: the peers, and which peers are reachable. */
+/** What both consensus plugins have: the broker's channel, the threads that run the groups, and the throttle. */
 public abstract class ChannelConsensus implements Consensus {
-    protected final MainChannel channel;
+    /** The other processors serve clients, peers and the disk. Fewer loops let more partitions share a round. */
+    private static final int PROCESSORS_A_LOOP = 4;
 
-    protected ChannelConsensus(MainChannel channel) {
+    private static final Duration HOUSEKEEPING = Duration.ofSeconds(1);
+    private static final int CHECK_LEADER_EVERY = 10;
+
+    /** More groups than that are looked at less often, so that an idle broker stays idle. */
+    private static final int GROUPS_A_ROUND = 2_500;
+
+    private static final ThreadFactory THREADS =
+            Thread.ofVirtual().name("consensus").factory();
+
+    protected final MainChannel channel;
+    protected final SystemTimers timers = SystemTimers.withSlack("consensus-timer");
+    protected final Executor executor = task -> THREADS.newThread(task).start();
+    protected final BrokerThrottle throttle;
+    private final List<GroupLoop> loops = Stream.generate(() -> new GroupLoop(executor, timers))
+            .limit(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_A_LOOP))
+            .toList();
+    private final AtomicInteger opened = new AtomicInteger();
+    private long rounds;
+
+    protected ChannelConsensus(BrokerId self, MainChannel channel) {
         this.channel = channel;
+        throttle = new BrokerThrottle(self, timers);
+    }
+
+    /** The loop for a group that is being opened. */
+    protected GroupLoop nextLoop() {
+        return loops.get(Math.floorMod(opened.getAndIncrement(), loops.size()));
+    }
+
+    /**
+     * Visits each group about once a second, on the timer's thread.
+     *
+     * @param groups a live view
+     * @param upkeep takes a group, and whether the rarer check of the group's leader is due
+     */
+    protected <G> void housekeep(Collection<G> groups, BiConsumer<G, Boolean> upkeep) {
+        timers.every(HOUSEKEEPING, () -> {
+            boolean checkLeader = ++rounds % CHECK_LEADER_EVERY == 0;
+            if (checkLeader || rounds % (1 + groups.size() / GROUPS_A_ROUND) == 0) {
+                groups.forEach(group -> upkeep.accept(group, checkLeader));
+            }
+        });
+    }
+
+    /** Sends the last messages of the closed groups, and leaves the cluster. */
+    protected void leave() {
+        loops.forEach(GroupLoop::sendAll);
+        channel.close();
+        timers.close();
+    }
+
+    @Override
+    public boolean throttle(Throttles throttles) {
+        throttle.set(throttles);
+        return true;
     }
 
     @Override

@@ -57,14 +57,54 @@ class AdapterTest {
     @Test
     void leaderSyncsItsOwnLogBeforeItCommits() {
         a.winElection(1);
-        a.onSend = message -> a.post(ack(C, 1, 2)); // a follower that is quicker than the leader's disk
         List<Long> commitAtSync = new CopyOnWriteArrayList<>();
-        a.beforeSync = () -> commitAtSync.add(a.listener.commitIndex());
+        a.beforeSync = () -> {
+            a.post(ack(C, 1, 2)); // a follower that is quicker than the leader's disk
+            a.awaitMailbox();
+            commitAtSync.add(a.listener.commitIndex());
+        };
 
         a.propose();
 
-        assertEquals(List.of(0L), commitAtSync);
+        assertEquals(List.of(1L), commitAtSync);
         assertEquals(2, a.commitIndex());
+    }
+
+    @Test
+    void entriesThatArriveDuringASyncAreAcknowledgedAfterTheNextSync() {
+        List<Long> acknowledged = new CopyOnWriteArrayList<>();
+        a.onSend = message -> {
+            if (message.getHeader(GuardedRaft.ID) instanceof AppendEntriesResponse) {
+                acknowledged.add(a.acknowledged());
+            }
+        };
+        a.afterSync = () -> {
+            a.afterSync = () -> {};
+            a.post(append(B, 1, 1, 1, 0, 1));
+            a.awaitMailbox();
+        };
+        a.receive(append(B, 1, 0, 0, 0, 1));
+        assertEquals(List.of(1L, 2L), acknowledged);
+    }
+
+    @Test
+    void spareFollowerGetsItsEntriesInOneMessageOnceItIsNeeded() {
+        a.winElection(1);
+        a.receive(ack(B, 1, 1));
+        a.receive(ack(C, 1, 1));
+        List<Integer> entriesToC = new CopyOnWriteArrayList<>();
+        a.onSend = message -> {
+            if (C.equals(message.getDest()) && message.getHeader(GuardedRaft.ID) != null) {
+                entriesToC.add(message.<LogEntries>getObject().size());
+            }
+        };
+        a.propose();
+        a.propose();
+        assertEquals(List.of(), entriesToC);
+
+        a.view(Subject.A, C);
+        a.settle();
+        assertEquals(List.of(2), entriesToC);
     }
 
     @Test
@@ -203,8 +243,9 @@ class AdapterTest {
     void onlyVoterTellsALearnerNoCommitBeforeTheSync() {
         try (GuardedLibrary alone = new GuardedLibrary(new Vote(1, Optional.empty()), VOTERS.subList(0, 1))) {
             alone.receive(new Note.Standing(2, true, Optional.empty(), false, true, false, 0).on(sentBy(B)));
-            List<Long> durableAtSend = new CopyOnWriteArrayList<>();
-            alone.onSend = _ -> durableAtSend.add(alone.store.log().bounds().durableIndex());
+            List<Long> toldBeyondDurable = new CopyOnWriteArrayList<>();
+            alone.onSend = _ -> toldBeyondDurable.add(
+                    Math.max(0, alone.toldCommit() - alone.store.log().bounds().durableIndex()));
             alone.beforeAppend = () -> { // two more proposals queue up, each a message of its own
                 alone.beforeAppend = () -> {};
                 var _ = alone.replica().propose(RecordBatch.at(Batches.ofSize(0, 600 << 10)));
@@ -214,7 +255,7 @@ class AdapterTest {
             alone.propose();
 
             assertEquals(4, alone.commitIndex());
-            assertEquals(List.of(1L, 2L, 3L), durableAtSend);
+            assertEquals(List.of(0L, 0L, 0L), toldBeyondDurable);
         }
     }
 

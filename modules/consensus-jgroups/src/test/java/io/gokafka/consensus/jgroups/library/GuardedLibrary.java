@@ -16,9 +16,12 @@ import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerHealth;
+import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
+import io.gokafka.raft.replica.GroupLoop;
 import io.gokafka.raft.replica.Timers;
 import io.gokafka.tck.consensus.RecordingListener;
 import io.gokafka.tck.consensus.TestCluster;
@@ -36,6 +39,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jgroups.Address;
 import org.jgroups.Message;
@@ -48,10 +52,14 @@ final class GuardedLibrary extends Subject implements Network, Timers {
             .open(TestCluster.GROUP, new LogConfig(1 << 20, Duration.ofDays(1)));
     final RecordingListener listener = new RecordingListener();
     volatile Runnable beforeSync = () -> {};
+    volatile Runnable afterSync = () -> {};
+    volatile long lastTermOfCluster;
 
     private final List<BrokerId> voters;
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
     private volatile Map<BrokerId, Address> reachable = Map.of();
+    private final Executor executor = task -> threads.add(Thread.ofVirtual().start(task));
+    private final GroupLoop loop = new GroupLoop(executor, this);
     private LibraryReplica replica;
 
     /** A replica that has a stored vote. */
@@ -83,7 +91,9 @@ final class GuardedLibrary extends Subject implements Network, Timers {
             @Override
             public long sync() {
                 beforeSync.run();
-                return super.sync();
+                long durable = super.sync();
+                afterSync.run();
+                return durable;
             }
         };
         Shared shared = new Shared(
@@ -91,17 +101,27 @@ final class GuardedLibrary extends Subject implements Network, Timers {
                 Durability.SYNC,
                 JGroupsRaftProvider.KEYS.read(Settings.defaults(), Security.OFF).raft(),
                 this,
-                task -> threads.add(Thread.ofVirtual().start(task)),
+                executor,
                 new ElectionRate(0),
                 new CatchUpBudget(CatchUpBudget.BYTES),
                 new AtomicLong(),
+                new BrokerThrottle(VOTERS.getFirst(), this),
+                new AnswerTimes(),
                 BrokerHealth.UNWATCHED);
-        GroupSpec spec = new GroupSpec(TestCluster.GROUP, voters, () -> false, () -> 0, false);
-        return new LibraryReplica(shared, spec, SimpleReplicaStore.withLog(store, watched), listener, this, () -> {});
+        GroupSpec spec = new GroupSpec(TestCluster.GROUP, voters, () -> false, () -> lastTermOfCluster, false);
+        return new LibraryReplica(
+                shared, spec, SimpleReplicaStore.withLog(store, watched), listener, this, loop, () -> {});
     }
 
     LibraryReplica replica() {
         return replica;
+    }
+
+    /** For a thread that holds up a sync: waits until the posted messages have had their effect. */
+    void awaitMailbox() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        loop.execute(() -> done.complete(null));
+        done.join();
     }
 
     /** Closes the replica, and opens it again under the same address. */

@@ -9,9 +9,12 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
 import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerHealth;
+import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
+import io.gokafka.raft.replica.GroupLoop;
 import io.gokafka.raft.replica.Timers;
 import io.gokafka.tck.consensus.RecordingListener;
 import io.gokafka.tck.consensus.TestCluster;
@@ -76,9 +79,12 @@ final class LossyGroup implements Timers, AutoCloseable {
                     new ElectionRate(nanos()),
                     new CatchUpBudget(CatchUpBudget.BYTES),
                     new AtomicLong(),
+                    new BrokerThrottle(id, LossyGroup.this),
+                    new AnswerTimes(),
                     BrokerHealth.UNWATCHED);
             GroupSpec spec = new GroupSpec(TestCluster.GROUP, TestCluster.ids(3), () -> !begun, () -> 0, false);
-            replica = new LibraryReplica(shared, spec, store, listener, this, () -> {});
+            replica = new LibraryReplica(
+                    shared, spec, store, listener, this, new GroupLoop(shared.threads(), LossyGroup.this), () -> {});
         }
 
         @Override
@@ -131,7 +137,7 @@ final class LossyGroup implements Timers, AutoCloseable {
         random = new Random(seed);
         BROKERS.forEach(id -> start(id, Path.of(id.value())));
         var _ = timer.scheduleWithFixedDelay(
-                () -> nodes.values().forEach(node -> node.replica.checkLeader()), 200, 200, TimeUnit.MILLISECONDS);
+                () -> nodes.values().forEach(node -> node.replica.housekeep(true)), 200, 200, TimeUnit.MILLISECONDS);
     }
 
     private static Message overTheWire(Message message) {

@@ -98,6 +98,11 @@ abstract class Subject implements AutoCloseable {
         return number(answer, ", index=");
     }
 
+    /** The commit index in A's latest append. */
+    final long toldCommit() {
+        return number(sent(AppendEntriesRequest.class).getLast().toString(), "leader_commit=");
+    }
+
     /** The last index of the log that A's latest vote describes. */
     final long votedWithLastIndex() {
         return number(sent(VoteResponse.class).getLast().toString(), "last_log_index=");

@@ -1,4 +1,4 @@
-package io.gokafka.consensus.jgroups;
+package io.gokafka.consensus.jgroups.stack;
 
 /**
  * Lets the long timers of many groups come together, a little late. The timer's thread then wakes once for all, and what the groups send shares

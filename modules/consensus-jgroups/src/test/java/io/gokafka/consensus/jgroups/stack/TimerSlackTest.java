@@ -1,4 +1,4 @@
-package io.gokafka.consensus.jgroups;
+package io.gokafka.consensus.jgroups.stack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,0 +1,113 @@
+package io.gokafka.consensus.jgroups.library;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ReplicaGroup;
+import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.replica.UncleanElection;
+import io.gokafka.raft.rules.LogEnd;
+import io.gokafka.raft.rules.VoteRules;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * This plugin's side of an {@link UncleanElection}. The library cannot elect without a majority, so the library is given the term and the leader.
+ *
+ * <p><b>Threading.</b> For the holder of the group's lock.
+ */
+final class Recovery implements UncleanElection.Host {
+    private final Group group;
+    private final StoreLog log;
+    private final UncleanElection election;
+
+    Recovery(Group group, StoreLog log) {
+        this.group = group;
+        this.log = log;
+        election = new UncleanElection(
+                group.self(), group.spec(), group.shared().settings().voteTimeout(), this);
+    }
+
+    UncleanElection election() {
+        return election;
+    }
+
+    /** Whether an unclean election happened after the log's last term. Such a replica must not help to elect a second leader. */
+    boolean isLeftBehind() {
+        long heardOf = Math.max(term(), group.spec().lastTerm().getAsLong());
+        return ReplicaGroup.wasLedAloneBetween(log.bounds().lastTerm(), heardOf);
+    }
+
+    void stepDownIfLeftBehind() {
+        if (group.raft().isLeader() && isLeftBehind()) {
+            group.forgetLeader();
+        }
+    }
+
+    @Override
+    public Collection<BrokerId> reachable() {
+        return group.raft().getAddress() == null ? List.of() : group.network().reachable();
+    }
+
+    @Override
+    public long term() {
+        return group.raft().currentTerm();
+    }
+
+    @Override
+    public List<BrokerId> voters() {
+        return log.voters();
+    }
+
+    /** A running election counts too, because its leader may be named at any moment. */
+    @Override
+    public boolean hasLeader() {
+        return group.leader().isPresent() || group.election().isOrganising();
+    }
+
+    @Override
+    public RaftMessage.VoteResponse preVote(long asked) {
+        LogEnd end = new LogEnd(log.bounds().lastTerm(), log.lastAppended());
+        return new RaftMessage.VoteResponse(
+                term(), asked, VoteRules.Kind.PRE_VOTE, verdict(), end, log.voters(), group.leader());
+    }
+
+    private VoteRules.Verdict verdict() {
+        if (hasLeader()) {
+            return VoteRules.Verdict.LED;
+        }
+        return log.isBlank() || isLeftBehind() ? VoteRules.Verdict.BLANK : VoteRules.Verdict.GRANTED;
+    }
+
+    @Override
+    public void send(BrokerId to, RaftMessage message) {
+        group.outbox().send(to, new Note.Common(message));
+    }
+
+    @Override
+    public long now() {
+        return group.now();
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        group.threads().after(delay, task);
+    }
+
+    @Override
+    public void electSoon() {
+        group.search().askSoon();
+    }
+
+    @Override
+    public void leadAlone(long term) {
+        GuardedRaft raft = group.raft();
+        group.enterTerm(term);
+        raft.votedFor(raft.getAddress());
+        log.endBlank();
+        log.flush();
+        group.plans().beginAlone(term);
+        raft.setLeaderAndTerm(raft.getAddress(), term);
+        group.observe();
+        group.publish();
+    }
+}
