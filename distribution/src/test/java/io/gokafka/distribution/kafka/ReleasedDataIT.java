@@ -173,13 +173,15 @@ class ReleasedDataIT {
     private static final class Brokers implements AutoCloseable {
         private final Path root;
         private final Release release;
+        private final String consensus;
         private final TestCluster cluster;
         private final Optional<TestCluster> source;
 
         Brokers(Path root, Release release, String storage, String consensus) throws IOException {
             this.root = root;
             this.release = release;
-            List<String> settings = new ArrayList<>(List.of("storage=" + storage, "consensus=" + consensus));
+            List<String> settings = new ArrayList<>(List.of("storage=" + storage));
+            this.consensus = consensus;
             settings.addAll(SampleBackup.settings(release.level, root));
             cluster =
                     new TestCluster(Files.createDirectories(root.resolve("cluster")), settings.toArray(String[]::new));
@@ -200,8 +202,9 @@ class ReleasedDataIT {
         }
 
         void writeTo(Path archive) throws Exception {
+            // Only the release is told the consensus. This version finds the consensus in the directory.
             for (TestCluster each : all()) {
-                each.add("retention-time=none").use(release.image());
+                each.add("retention-time=none", "consensus=" + consensus).use(release.image());
             }
             if (release.level >= SampleData.USERS) {
                 cluster.allowLogins(release.image().secureInit(root));

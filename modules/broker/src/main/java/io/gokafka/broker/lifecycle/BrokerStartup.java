@@ -74,7 +74,6 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerStartup {
     private static final System.Logger LOG = System.getLogger(BrokerStartup.class.getName());
 
-    private final LoadedPlugins plugins;
     private final BrokerConfig config;
     private final String version;
     private final List<BrokerFeature> features;
@@ -85,6 +84,7 @@ public final class BrokerStartup {
     private final TopicIndex topics = new TopicIndex();
     private final Map<String, HostPort> endpoints = new LinkedHashMap<>();
     private final List<Transport> transports = new ArrayList<>();
+    private LoadedPlugins plugins;
     private long createdAt;
     private @Nullable OwnProcess own;
 
@@ -348,7 +348,7 @@ public final class BrokerStartup {
                 answers.describe().broker(),
                 plugins.settings().get(IdentityKeys.RACK),
                 storage,
-                plugins.consensus().name(),
+                plugins.consensuses().ofEmptyDirectory(),
                 connections);
         JoinAddresses addresses = new JoinAddresses(
                 config.joinAddresses(), answers, plugins.betweenBrokers().name(), connections, tls);
@@ -356,6 +356,9 @@ public final class BrokerStartup {
                 new ClusterEntry(answers, addresses, formerPeers, join, ClusterEntry.PATIENCE).enter();
         Identity identity = entered.identity();
         answers.defaultStorage(entered.defaultStorage());
+        answers.consensus(entered.consensus());
+        plugins = plugins.withConsensus(entered.consensus());
+        ConsensusFile.claim(directory, entered.consensus()); // before the identity, which makes the file binding
         if (!entered.founders().isEmpty()) {
             FoundersFile.write(directory, identity.clusterId(), entered.founders());
         }
@@ -370,7 +373,8 @@ public final class BrokerStartup {
         Map<BrokerId, HostPort> peers = new LinkedHashMap<>(identity.peers());
         peers.putAll(config.raftPeers());
         peers.put(config.id(), config.listeners().raftAdvertised());
-        return plugins.consensus()
+        return plugins.consensuses()
+                .announce(plugins.consensus().name())
                 .start(new ConsensusContext(
                         identity.clusterId(),
                         config.id(),

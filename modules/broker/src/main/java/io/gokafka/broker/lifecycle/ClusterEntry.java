@@ -41,8 +41,9 @@ final class ClusterEntry {
      *
      * @param founders the brokers that found the cluster together, if this broker is one of them
      * @param defaultStorage the storage that the cluster gives to new data directories
+     * @param consensus the name of the cluster's consensus plugin
      */
-    record Entered(Identity identity, List<Founder> founders, String defaultStorage) {}
+    record Entered(Identity identity, List<Founder> founders, String defaultStorage, String consensus) {}
 
     private final Founder self;
     private final PeerAnswers own;
@@ -141,7 +142,8 @@ final class ClusterEntry {
                         .map(cluster -> founded(
                                 cluster,
                                 answer.founders(),
-                                answer.defaultStorage().orElse(DefaultStorageFile.FALLBACK))));
+                                answer.defaultStorage().orElse(DefaultStorageFile.FALLBACK),
+                                join.consensusIn(answer.consensus()))));
     }
 
     private Optional<Entered> found(List<Reply> replies) throws InterruptedException {
@@ -162,16 +164,17 @@ final class ClusterEntry {
         String defaultStorage = StorageChoice.agreed(replies.stream()
                 .map(reply -> reply.answer().flatMap(DescribeFounding.Result::defaultStorage))
                 .toList());
-        return Optional.of(founded(UUID.randomUUID().toString(), FoundingRules.founders(replies), defaultStorage));
+        return Optional.of(founded(
+                UUID.randomUUID().toString(), FoundingRules.founders(replies), defaultStorage, join.ownConsensus()));
     }
 
-    private Entered founded(String cluster, List<Founder> founders, String defaultStorage) {
+    private Entered founded(String cluster, List<Founder> founders, String defaultStorage, String consensus) {
         LOG.log(
                 Level.INFO,
                 "the brokers {0} found cluster {1}",
                 founders.stream().map(Founder::id).toList(),
                 cluster);
-        return new Entered(join.bootstrap(cluster, founders, defaultStorage), founders, defaultStorage);
+        return new Entered(join.bootstrap(cluster, founders, defaultStorage), founders, defaultStorage, consensus);
     }
 
     /** Members first. A broker that gave no answer may be a member that runs an older version. */

@@ -41,35 +41,34 @@ final class ClusterJoin {
 
     private final BrokerId self;
     private final StorageChoice storage;
-    private final String consensus;
-    private final JoinCluster request;
+    private final ConsensusChoice consensus;
+    private final Founder broker;
+    private final Optional<String> rack;
     private final ClientTransport connections;
 
     ClusterJoin(
             Founder broker,
             Optional<String> rack,
             StorageChoice storage,
-            String consensus,
+            ConsensusChoice consensus,
             ClientTransport connections) {
         this.self = broker.id();
         this.storage = storage;
         this.consensus = consensus;
-        this.request = new JoinCluster(
-                self,
-                broker.directory(),
-                broker.endpoints(),
-                Optional.empty(),
-                FeatureLevel.NEWEST.number(),
-                rack,
-                Optional.of(consensus));
+        this.broker = broker;
+        this.rack = rack;
         this.connections = connections;
     }
 
     /** Founds a cluster alone. Such a cluster begins at the newest feature level, even if the broker holds the level. */
     Entered bootstrap() {
         String defaultStorage = storage.proposal(false);
-        List<Founder> alone = List.of(new Founder(self, request.directory(), request.endpoints()));
-        return new Entered(bootstrap(UUID.randomUUID().toString(), alone, defaultStorage), List.of(), defaultStorage);
+        List<Founder> alone = List.of(broker);
+        return new Entered(
+                bootstrap(UUID.randomUUID().toString(), alone, defaultStorage),
+                List.of(),
+                defaultStorage,
+                ownConsensus());
     }
 
     /** The identity of one of a cluster's founders. The founders vote on the metadata from its first entry on. */
@@ -81,7 +80,7 @@ final class ClusterJoin {
                         Founder::id,
                         founder -> Objects.requireNonNull(founder.endpoints().get(BrokerInfo.RAFT))));
         return new Identity(
-                clusterId, self, request.directory(), storage.in(defaultStorage).storage(), voters, peers);
+                clusterId, self, broker.directory(), storage.in(defaultStorage).storage(), voters, peers);
     }
 
     /**
@@ -92,10 +91,7 @@ final class ClusterJoin {
      */
     Entered through(HostPort member) throws InterruptedException {
         try {
-            checkConsensusOf(member);
-            JoinCluster.Result joined = submit(connections, member, request, ONE_TRY);
-            String defaultStorage = joined.defaultStorage().orElse(DefaultStorageFile.FALLBACK);
-            return new Entered(identity(joined, defaultStorage), List.of(), defaultStorage);
+            return joinWithConsensusOf(member);
         } catch (RequestException e) {
             if (isWorthAnotherTry(e.code())) {
                 throw e;
@@ -104,34 +100,78 @@ final class ClusterJoin {
         }
     }
 
-    /** A member of this version refuses another consensus itself. An earlier version would take this broker in, and never reach it. */
-    private void checkConsensusOf(HostPort member) throws InterruptedException {
-        if (ConsensusNames.match(consensus, Optional.empty())) {
-            return;
+    private Entered joinWithConsensusOf(HostPort member) throws InterruptedException {
+        // A member of this version refuses another consensus itself.
+        // An earlier version would take this broker in, and never reach it.
+        if (!ConsensusNames.match(ownConsensus(), Optional.empty())) {
+            Optional<String> other = consensusOf(member);
+            if (!ConsensusNames.match(ownConsensus(), other)) {
+                throw new RequestException(
+                        ErrorCode.CLUSTER_MISMATCH, ConsensusNames.refusal(self, Optional.of(ownConsensus()), other));
+            }
         }
-        Optional<String> other;
         try {
-            other = submit(connections, member, new DescribeFounding(), ONE_TRY).consensus();
+            return join(member, ownConsensus());
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.CLUSTER_MISMATCH || !consensus.followsCluster()) {
+                throw e;
+            }
+            return join(member, consensus.in(consensusOf(member)));
+        }
+    }
+
+    private Entered join(HostPort member, String plugin) throws InterruptedException {
+        JoinCluster request = new JoinCluster(
+                self,
+                broker.directory(),
+                broker.endpoints(),
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                rack,
+                Optional.of(plugin));
+        JoinCluster.Result joined = submit(connections, member, request, ONE_TRY);
+        String defaultStorage = joined.defaultStorage().orElse(DefaultStorageFile.FALLBACK);
+        return new Entered(identity(joined, defaultStorage), List.of(), defaultStorage, plugin);
+    }
+
+    private Optional<String> consensusOf(HostPort member) throws InterruptedException {
+        try {
+            return submit(connections, member, new DescribeFounding(), ONE_TRY).consensus();
         } catch (RequestException e) {
             if (e.code() != ErrorCode.UNSUPPORTED) {
                 throw e;
             }
-            other = Optional.empty();
+            return Optional.empty();
         }
-        if (!ConsensusNames.match(consensus, other)) {
-            throw new RequestException(
-                    ErrorCode.CLUSTER_MISMATCH, ConsensusNames.refusal(self, Optional.of(consensus), other));
+    }
+
+    /** The consensus of a cluster that this broker founds. */
+    String ownConsensus() {
+        return consensus.name();
+    }
+
+    /**
+     * The consensus of a late founder, which may have restarted with other settings since the cluster was founded.
+     *
+     * @throws ConfigException when the broker cannot have the cluster's consensus
+     */
+    String consensusIn(Optional<String> ofCluster) {
+        String chosen = consensus.in(ofCluster);
+        if (!ConsensusNames.match(chosen, ofCluster)) {
+            throw new ConfigException(ConsensusNames.refusal(self, Optional.of(chosen), ofCluster));
         }
+        return chosen;
     }
 
     /** Why a listed broker cannot found a cluster with this one; empty when all have this broker's consensus. */
     Optional<String> otherConsensusAmong(List<JoinAddresses.Reply> replies) {
         return replies.stream()
                 .flatMap(reply -> reply.answer().stream())
-                .filter(answer -> !ConsensusNames.match(consensus, answer.consensus()))
+                .filter(answer -> !ConsensusNames.match(ownConsensus(), answer.consensus()))
                 .findFirst()
                 .map(answer -> "broker '" + answer.broker().id() + "' has "
-                        + ConsensusNames.describe(answer.consensus()) + ", but this broker has consensus=" + consensus
+                        + ConsensusNames.describe(answer.consensus()) + ", but this broker has consensus="
+                        + ownConsensus()
                         + ": give all brokers the same consensus");
     }
 
@@ -167,7 +207,7 @@ final class ClusterJoin {
         return new Identity(
                 joined.clusterId(),
                 self,
-                request.directory(),
+                broker.directory(),
                 storage.in(defaultStorage).storage(),
                 joined.metadataVoters(),
                 peers,

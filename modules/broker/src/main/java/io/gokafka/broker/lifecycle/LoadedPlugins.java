@@ -34,17 +34,19 @@ import java.util.stream.Stream;
  * The plugins that a configuration names, and the configuration checked against their keys.
  *
  * @param storages the storages to choose from
- * @param consensus the consensus
+ * @param consensuses the consensus plugins to choose from
+ * @param consensus the consensus; of an empty data directory, only until the broker has a cluster
  * @param transports the transports, in the order of the configuration
  * @param betweenBrokers the client's end of the first transport that has one
  * @param sources finds a source by name, when a link first needs it
  * @param schemaFormats the schema formats, which are loaded at their first use
  * @param objectStores opens object stores, whose plugins are loaded at their first use
  * @param settings all settings, each known and allowed
- * @param keys the keys of all settings except those of storages
+ * @param keys the keys of all settings except those of storages and consensus plugins
  */
 record LoadedPlugins(
         StoragePlugins storages,
+        ConsensusPlugins consensuses,
         ConsensusProvider consensus,
         List<TransportProvider> transports,
         ClientTransportProvider betweenBrokers,
@@ -57,35 +59,52 @@ record LoadedPlugins(
     private static final System.Logger LOG = System.getLogger(LoadedPlugins.class.getName());
 
     static LoadedPlugins load(LoadedConfig config, Plugins plugins, List<BrokerFeature> features) {
-        BrokerConfig.PluginChoice choice = BrokerConfig.from(config.settings()).plugins();
+        BrokerConfig broker = BrokerConfig.from(config.settings());
+        BrokerConfig.PluginChoice choice = broker.plugins();
         StoragePlugins storages = new StoragePlugins(config, plugins);
         List<ConfigKey<?>> storageKeys = storages.mentionedKeys();
-        ConsensusProvider consensus = plugins.consensus(choice.consensus());
+        ConsensusPlugins consensuses = new ConsensusPlugins(config, plugins);
+        ConsensusProvider consensus = consensuses.initial(broker.dataDirectory());
         boolean chosen = config.settings().isSet(PluginKeys.TRANSPORTS);
         List<TransportProvider> transports = choice.transports().stream()
                 .flatMap(name -> (chosen ? Optional.of(plugins.transport(name)) : ifInstalled(name, plugins)).stream())
                 .toList();
         List<ConfigKey<?>> keys = new ArrayList<>(BrokerKeys.all());
         features.forEach(feature -> keys.addAll(feature.settings()));
-        keys.addAll(consensus.settings());
         transports.forEach(t -> keys.addAll(t.settings()));
         plugins.objectStoreNames().stream()
                 .filter(name -> config.hasKeyUnder("object-store." + name + "."))
                 .forEach(name -> keys.addAll(plugins.objectStore(name).settings()));
-        Settings settings = config.resolve(
-                Stream.concat(keys.stream(), storageKeys.stream()).toList());
-        if (settings.get(SecurityKeys.MODE) == SecurityMode.REQUIRED) {
-            checkSecurity("consensus " + consensus.name(), consensus.supportsSecurity());
-            transports.forEach(t -> checkSecurity("transport " + t.name(), t.supportsSecurity()));
-        }
+        Settings settings =
+                config.resolve(Stream.of(keys, storageKeys, consensus.settings(), consensuses.keysSetBeside(consensus))
+                        .flatMap(List::stream)
+                        .toList());
+        checkSecurity(settings, consensus);
+        transports.forEach(t -> checkSecurity(settings, "transport " + t.name(), t.supportsSecurity()));
         return new LoadedPlugins(
                 storages,
+                consensuses,
                 consensus,
                 transports,
                 betweenBrokers(choice.transports(), plugins),
                 plugins::source,
                 plugins.schemaFormats(),
                 new PluginStores(plugins, settings),
+                settings,
+                keys);
+    }
+
+    /** The same plugins with the consensus of the broker's cluster. */
+    LoadedPlugins withConsensus(String name) {
+        return new LoadedPlugins(
+                storages,
+                consensuses,
+                consensuses.provider(name),
+                transports,
+                betweenBrokers,
+                sources,
+                schemaFormats,
+                objectStores,
                 settings,
                 keys);
     }
@@ -102,8 +121,12 @@ record LoadedPlugins(
         }
     }
 
-    private static void checkSecurity(String plugin, boolean isSupported) {
-        if (!isSupported) {
+    static void checkSecurity(Settings settings, ConsensusProvider consensus) {
+        checkSecurity(settings, "consensus " + consensus.name(), consensus.supportsSecurity());
+    }
+
+    private static void checkSecurity(Settings settings, String plugin, boolean isSupported) {
+        if (!isSupported && settings.get(SecurityKeys.MODE) == SecurityMode.REQUIRED) {
             throw new ConfigException("security=required, but the plugin for " + plugin
                     + " has no TLS and no logins: leave it out, or use security=preferred");
         }
@@ -139,9 +162,14 @@ record LoadedPlugins(
                 + "), but none has a client's end: " + problem.getMessage());
     }
 
-    /** All settings and keys of a broker with a storage. */
+    /** All settings and keys of a broker with a storage. An unset {@code consensus} is described as the consensus in use. */
     BrokerSettings settingsWith(String storage) {
-        return storages.settings(storage, keys);
+        List<ConfigKey<?>> all = new ArrayList<>(keys);
+        all.replaceAll(key -> key.equals(PluginKeys.CONSENSUS)
+                ? ConfigKey.text(key.name(), consensus.name(), key.description())
+                : key);
+        all.addAll(consensus.settings());
+        return storages.settings(storage, all);
     }
 
     /** The plugins by name, for people. */

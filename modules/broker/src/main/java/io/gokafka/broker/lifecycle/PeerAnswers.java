@@ -26,7 +26,7 @@ final class PeerAnswers {
     private static final System.Logger LOG = System.getLogger(PeerAnswers.class.getName());
 
     private final BrokerId id;
-    private final String consensus;
+    private String consensus;
     private Optional<OwnProcess> process = Optional.empty();
     private List<HostPort> claimants = List.of();
     private @Nullable Founder self;
@@ -86,6 +86,11 @@ final class PeerAnswers {
 
     synchronized String defaultStorage() {
         return defaultStorage;
+    }
+
+    /** Sets the consensus of this broker's cluster, before {@link #member}. */
+    synchronized void consensus(String name) {
+        consensus = name;
     }
 
     synchronized void listed(List<BrokerId> brokers) {

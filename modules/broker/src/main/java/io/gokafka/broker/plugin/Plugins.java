@@ -1,6 +1,7 @@
 package io.gokafka.broker.plugin;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.schema.SchemaFormat;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,6 +108,13 @@ public final class Plugins {
     public ConsensusProvider consensusForTools(String name) {
         return new InContext.OfConsensus(
                 (ConsensusProvider) find(PluginKind.CONSENSUS, name).provider());
+    }
+
+    /** The settings of all consensus plugins that can be loaded. */
+    public List<ConfigKey<?>> consensusKeys() {
+        return loadable(PluginKind.CONSENSUS, _ -> {}).stream()
+                .flatMap(plugin -> new InContext.OfConsensus((ConsensusProvider) plugin.provider()).settings().stream())
+                .toList();
     }
 
     /** The server's end of the transport of this name. */
@@ -212,17 +221,22 @@ public final class Plugins {
         return found.isEmpty() ? findAnywhere(kind, name) : only(found);
     }
 
-    private FoundPlugin findAnywhere(PluginKind kind, String name) {
+    private List<FoundPlugin> loadable(PluginKind kind, Consumer<String> problems) {
         List<FoundPlugin> all = new ArrayList<>();
-        List<String> problems = new ArrayList<>();
         // The libraries of the formats and of S3 are large, and a broker's start must not open them.
         sources().filter(source -> !isLarge(source)).forEach(source -> {
             try {
                 all.addAll(source.plugins(kind));
             } catch (ConfigException e) {
-                problems.add(Reasons.of(e));
+                problems.accept(Reasons.of(e));
             }
         });
+        return all;
+    }
+
+    private FoundPlugin findAnywhere(PluginKind kind, String name) {
+        List<String> problems = new ArrayList<>();
+        List<FoundPlugin> all = loadable(kind, problems::add);
         List<FoundPlugin> found = named(all.stream(), name);
         if (found.isEmpty()) {
             throw unknown(kind, name, all, problems);

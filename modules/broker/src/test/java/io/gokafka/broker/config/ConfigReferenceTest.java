@@ -52,7 +52,7 @@ class ConfigReferenceTest {
         An unknown key or an invalid value stops the start. These variables are not settings: `GOKAFKA_HEAP`, `GOKAFKA_MEMORY`, `GOKAFKA_JVM_OPTS`,
         `GOKAFKA_HOME`, `GOKAFKA_CONFIG`, `GOKAFKA_BOOTSTRAP_SERVER`, `GOKAFKA_COMMAND_CONFIG`, `GOKAFKA_CONTEXT`, `GOKAFKA_YES`,
         `GOKAFKA_DEBUG`, and those that Kubernetes sets for a service.
-        A plugin's keys exist only while `consensus` or `transports` selects the plugin. The keys of an installed storage that is not in use cause only a warning.
+        A transport's keys exist only while `transports` selects the plugin. The keys of an installed storage or consensus that is not in use cause only a warning.
 
         ## The configuration file
 

@@ -123,6 +123,17 @@ class ClusterEntryTest {
     }
 
     @Test
+    void lateFounderTakesTheConsensusOfItsClusterUnlessItHasSetAnother() throws Exception {
+        DescribeFounding.Result founder = new DescribeFounding.Result(
+                other, Optional.of("living"), Optional.empty(), List.of(), List.of(SELF, other), Optional.of("custom"));
+        CompletableFuture<Response> answer = CompletableFuture.completedFuture(founder);
+        List<HostPort> both = List.of(OWN_ADDRESS, second);
+
+        assertEquals("custom", enter(both, () -> false, (_, _) -> answer).consensus());
+        assertThrows(ConfigException.class, () -> enter("jgroups-raft", both, () -> false, (_, _) -> answer));
+    }
+
+    @Test
     void brokersFoundAClusterOnlyWhenAllHaveTheSameConsensus() throws Exception {
         DescribeFounding.Result ofOtherConsensus = new DescribeFounding.Result(
                 other, Optional.empty(), free.freeToken(), free.listed(), List.of(), Optional.of("jgroups-raft"));
@@ -199,7 +210,11 @@ class ClusterEntryTest {
                         new JoinAddresses(joinAddresses, own, "grpc", brokers, Optional.empty()),
                         new FormerPeers(Duration.ofNanos(1), isCalled, own),
                         new ClusterJoin(
-                                SELF, Optional.empty(), new StorageChoice("rocksdb", "", true), consensus, brokers),
+                                SELF,
+                                Optional.empty(),
+                                new StorageChoice("rocksdb", "", true),
+                                new ConsensusChoice(consensus, consensus.equals("jgroups"), _ -> {}),
+                                brokers),
                         ClusterEntry.PATIENCE)
                 .enter();
     }

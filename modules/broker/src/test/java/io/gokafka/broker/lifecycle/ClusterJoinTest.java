@@ -50,7 +50,11 @@ class ClusterJoinTest {
                         new JoinAddresses(joinAddresses, own, "grpc", members, Optional.empty()),
                         new FormerPeers(Duration.ZERO, () -> false, own),
                         new ClusterJoin(
-                                self, Optional.empty(), new StorageChoice("rocksdb", "", true), "jgroups", members),
+                                self,
+                                Optional.empty(),
+                                new StorageChoice("rocksdb", "", true),
+                                new ConsensusChoice("jgroups", true, _ -> {}),
+                                members),
                         patience)
                 .enter()
                 .identity();

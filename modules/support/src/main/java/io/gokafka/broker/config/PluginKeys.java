@@ -12,13 +12,14 @@ public final class PluginKeys {
                     + " directory keeps the storage that wrote it, also without this setting."
                     + " Without this setting, a new directory gets file in a cluster of an earlier version, with any storage.file setting, and where RocksDB cannot run.");
 
-    /** The consensus of a broker that does not set one. */
+    /** The consensus of a new cluster whose founders do not set one. */
     public static final String DEFAULT_CONSENSUS = "jgroups";
 
     public static final ConfigKey<String> CONSENSUS = ConfigKey.text(
             "consensus",
             DEFAULT_CONSENSUS,
-            "The name of the consensus plugin: jgroups or jgroups-raft. All brokers of a cluster use the same one, and a cluster cannot change it.");
+            "The name of the consensus plugin: jgroups or jgroups-raft. All brokers of a cluster use the same one, and a cluster cannot change it."
+                    + " Without this setting, a data directory keeps its consensus, and a new broker takes the consensus of the cluster that it joins.");
 
     public static final ConfigKey<List<String>> TRANSPORTS = ConfigKey.list(
             "transports",

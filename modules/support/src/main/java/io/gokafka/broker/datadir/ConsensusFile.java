@@ -38,7 +38,7 @@ public final class ConsensusFile {
             String written = ConsensusNames.describe(stored);
             throw new ConfigException("data directory " + directory.path() + " was written by " + written + ", not "
                     + consensus + ": set " + written
-                    + ", or use another --data-dir. A cluster cannot change its consensus");
+                    + ", leave consensus unset, or use another --data-dir. A cluster cannot change its consensus");
         }
         if (!stored.orElse(PluginKeys.DEFAULT_CONSENSUS).equals(consensus)) {
             IdentityFile.replace(directory.path().resolve(NAME), consensus + "\n");
