@@ -198,6 +198,7 @@ final class BrokerCore implements AutoCloseable {
         openMetadata(directory, running);
         Optional<LostBrokerWatch> lost =
                 LostBrokers.read(directory.path()).map(found -> watch(found, cluster.otherClusters()));
+        ConsensusGaps.warn(plugins.consensus().name(), metadata.replica().lackedAbilities());
         ConsensusLimits limits = new ConsensusLimits(
                 plugins.consensus().name(),
                 plugins.consensus().supportsLeadAlone(),

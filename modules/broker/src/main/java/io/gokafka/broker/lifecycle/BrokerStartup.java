@@ -152,7 +152,9 @@ public final class BrokerStartup {
         OtherCopy otherCopy = new LeaderElsewhere(calls, config.joinAddresses(), status);
         Storage storage = openStorage(directory, choice.in(answers.defaultStorage()), calls, otherCopy);
         beginHistory(directory, identity, storage);
-        Consensus consensus = parts.add("consensus", instances.watch(startConsensus(identity, security.ports())));
+        Consensus started = startConsensus(identity, security.ports());
+        Consensus consensus = parts.add("consensus", instances.watch(started));
+        plugins.consensuses().warnOfGaps(plugins.consensus().name(), started);
 
         BrokerCore core = new BrokerCore(
                 config, plugins, admission, otherCopy, storage, consensus, transports, router, topics, security, clock);

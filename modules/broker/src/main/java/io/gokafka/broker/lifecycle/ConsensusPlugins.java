@@ -2,6 +2,8 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.PluginKeys;
@@ -70,6 +72,12 @@ record ConsensusPlugins(LoadedConfig config, Plugins plugins) {
                 .forEach(key ->
                         LOG.log(Level.WARNING, "the setting {0} has no effect with consensus={1}", key.name(), name));
         return provider;
+    }
+
+    /** Logs what a plugin lacks, as far as that is known before a replica is open. */
+    void warnOfGaps(String name, Consensus started) {
+        ConsensusGaps.warn(name, plugins.lackedByConsensus(name));
+        ConsensusGaps.warn(name, ConsensusAbility.lackedBy(started));
     }
 
     private boolean isConfigured() {

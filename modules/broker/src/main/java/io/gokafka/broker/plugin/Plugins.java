@@ -2,6 +2,7 @@ package io.gokafka.broker.plugin;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.schema.SchemaFormat;
@@ -107,6 +108,12 @@ public final class Plugins {
     /** The consensus of this name, for a command that looks at a broker's data and does not run one. Not logged. */
     public ConsensusProvider consensusForTools(String name) {
         return new InContext.OfConsensus(
+                (ConsensusProvider) find(PluginKind.CONSENSUS, name).provider());
+    }
+
+    /** What the provider of a consensus lacks. The result of {@link #consensus} is a wrapper, which would hide that. */
+    public Set<ConsensusAbility> lackedByConsensus(String name) {
+        return ConsensusAbility.lackedBy(
                 (ConsensusProvider) find(PluginKind.CONSENSUS, name).provider());
     }
 

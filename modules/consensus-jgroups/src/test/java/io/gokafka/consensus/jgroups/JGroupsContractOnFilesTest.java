@@ -2,12 +2,11 @@ package io.gokafka.consensus.jgroups;
 
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.storage.StorageProvider;
-import io.gokafka.tck.consensus.ConsensusContract;
 import org.junit.jupiter.api.Tag;
 
 /** The plugin over the default storage. */
 @Tag("ci")
-class JGroupsContractOnFilesTest extends ConsensusContract {
+class JGroupsContractOnFilesTest extends ShippedContract {
     @Override
     protected ConsensusProvider consensus() {
         return new JGroupsConsensusProvider();

@@ -3,6 +3,7 @@ package io.gokafka.broker.partition;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.GroupStatus;
@@ -241,6 +242,12 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     public boolean lacksProposeAt() {
         ReplicaGroup open = group;
         return open != null && !open.canProposeAt();
+    }
+
+    /** What the consensus plugin's replicas lack; empty before {@link #open}. */
+    public Set<ConsensusAbility> lackedAbilities() {
+        ReplicaGroup open = group;
+        return open == null ? Set.of() : ConsensusAbility.lackedBy(open);
     }
 
     private Proposal proposeTo(Function<ReplicaGroup, Proposal> proposing) {

@@ -34,16 +34,16 @@ public interface ClusterRules extends HasCluster {
     @Test
     default void reachableBrokersAreKnown() {
         world().start(1, 2, 3);
-        awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(3)));
+        world().awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(3)));
         world().stop(TestCluster.id(3));
-        awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(2)));
+        world().awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(2)));
     }
 
     /** Each listener hears of a change. A broker that has stopped is no fault of the cluster's health. */
     @Test
     default void allListenersHearOfABrokerThatStops() {
         world().start(1, 2, 3);
-        awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(3)));
+        world().awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(3)));
         Consensus consensus = world().broker(TestCluster.id(1)).consensus();
         List<Set<BrokerId>> first = new CopyOnWriteArrayList<>();
         List<Set<BrokerId>> second = new CopyOnWriteArrayList<>();
@@ -67,8 +67,8 @@ public interface ClusterRules extends HasCluster {
         world().start("cluster", second, Map.of(second, world().address(second)));
         world().broker(first).consensus().updatePeers(both);
         world().broker(second).consensus().updatePeers(both);
-        awaitReachable(first, both.keySet());
-        awaitReachable(second, both.keySet());
+        world().awaitReachable(first, both.keySet());
+        world().awaitReachable(second, both.keySet());
     }
 
     /** A broker of another cluster stays out, even where it is named as a peer. */
@@ -78,7 +78,7 @@ public interface ClusterRules extends HasCluster {
         Map<BrokerId, HostPort> all = new HashMap<>();
         TestCluster.ids(3).forEach(id -> all.put(id, world().address(id)));
         world().start("another cluster", TestCluster.id(3), all);
-        awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(2)));
+        world().awaitReachable(TestCluster.id(1), Set.copyOf(TestCluster.ids(2)));
         List<TestReplica> replicas = world().openGroup(TestCluster.ids(2), TestCluster.id(1), TestCluster.id(2));
         TestCluster.leader(replicas).commit("x");
         assertEquals(
@@ -102,11 +102,5 @@ public interface ClusterRules extends HasCluster {
         world().start(1);
         world().openGroup(TestCluster.ids(1), TestCluster.id(1));
         assertThrows(RuntimeException.class, () -> world().openGroup(TestCluster.ids(1), TestCluster.id(1)));
-    }
-
-    private void awaitReachable(BrokerId from, Set<BrokerId> expected) {
-        Await.until(
-                from + " reaches " + expected,
-                () -> world().broker(from).consensus().reachable().equals(expected));
     }
 }

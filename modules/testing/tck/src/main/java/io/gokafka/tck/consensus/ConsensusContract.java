@@ -26,7 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
  * }</pre>
  */
 public abstract class ConsensusContract
-        implements ReplicationRules, LeadershipRules, RecoveryRules, VotersRules, ThrottleRules, ClusterRules {
+        implements ReplicationRules,
+                LeadershipRules,
+                RecoveryRules,
+                VotersRules,
+                ThrottleRules,
+                ClusterRules,
+                BrokerAbilityRules,
+                ReplicaAbilityRules {
     @TempDir
     Path root;
 

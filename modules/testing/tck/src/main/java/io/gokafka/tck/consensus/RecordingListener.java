@@ -1,9 +1,12 @@
 package io.gokafka.tck.consensus;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.storage.Snapshot;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -14,7 +17,9 @@ public final class RecordingListener implements ReplicaListener {
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private final AtomicInteger inside = new AtomicInteger();
+    private final Set<BrokerId> unfit = ConcurrentHashMap.newKeySet();
     private volatile boolean full;
+    private volatile boolean hasRefusedRecords;
     private volatile boolean waitsForMore;
     private volatile boolean waitsForCommits = true;
     private volatile long commitIndex;
@@ -74,12 +79,29 @@ public final class RecordingListener implements ReplicaListener {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        return !full;
+        if (full) {
+            hasRefusedRecords = true;
+            return false;
+        }
+        return true;
+    }
+
+    boolean hasRefusedRecords() {
+        return hasRefusedRecords;
     }
 
     /** From now on the broker has room for records, or has none. */
     public void setFull(boolean now) {
         full = now;
+    }
+
+    @Override
+    public boolean isFitToLead(BrokerId voter) {
+        return !unfit.contains(voter);
+    }
+
+    void markUnfit(BrokerId voter) {
+        unfit.add(voter);
     }
 
     @Override

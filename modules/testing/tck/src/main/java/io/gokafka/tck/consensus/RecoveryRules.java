@@ -9,11 +9,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.record.VotersEntry;
 import io.gokafka.api.storage.Snapshot;
+import io.gokafka.api.storage.Vote;
 import io.gokafka.tck.storage.Batches;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that were away come back to the same state. */
@@ -46,8 +50,10 @@ public interface RecoveryRules extends HasCluster {
                 Await.failure(left.group().leadAlone(TestCluster.ids(2))),
                 "it has a leader");
         world().stop(lost.broker());
+        long term = left.status().role().term();
         letLeadAlone(left);
         left.commit("alone");
+        assertTrue(ReplicaGroup.wasLedAloneBetween(term, left.status().role().term()), "the term shows the recovery");
         values.add("alone");
         assertEquals(values, left.committedValues());
         world().start(number(lost));
@@ -92,11 +98,40 @@ public interface RecoveryRules extends HasCluster {
         assertEquals(values, anew.committedValues());
     }
 
+    /** {@code storage recover} begins a far later term in the stores of stopped brokers. One survivor is that term's only voter. */
+    @Test
+    default void aGroupGoesOnAfterTheRecoveryOfItsStores() {
+        assumeTrue(world().provider().supportsLeadAlone(), "needs a consensus that can lead alone");
+        List<TestReplica> replicas = world().startThree();
+        List<String> values = commitSome(TestCluster.leader(replicas), 3);
+        TestCluster.awaitSame(replicas);
+        replicas.forEach(replica -> replica.group().close());
+        TestReplica best = replicas.getLast();
+        TestReplica other = replicas.get(1);
+        Vote vote = new Vote(best.bounds().lastTerm() + (1 << 20), Optional.of(best.broker()));
+        best.store().votes().store(vote);
+        other.store().votes().store(vote);
+        RecordBatch entry = VotersEntry.toBatch(List.of(best.broker()), true, Batches.TIME);
+        entry.assign(best.bounds().endOffset(), vote.term());
+        best.store().log().append(best.bounds().lastIndex() + 1, List.of(entry.buffer()));
+        best.store().log().sync();
+        TestCluster.ids(3).forEach(world()::stop);
+
+        world().start(2, 3);
+        List<TestReplica> again = world().openGroup(TestCluster.ids(3), best.broker(), other.broker());
+        TestReplica leader = TestCluster.leader(again);
+        assertEquals(List.of(best.broker()), leader.status().voters());
+        Await.result(leader.group().changeVoters(List.of(best.broker(), other.broker())));
+        values.addAll(commitSome(leader, 1));
+        TestCluster.awaitSame(again);
+        again.forEach(replica -> assertEquals(values, replica.committedValues()));
+    }
+
     /** A consensus that declares that it cannot lead alone refuses to, and the group goes on when its majority is back. */
     @Test
     default void aConsensusThatCannotLeadAloneRefusesTo() {
         if (world().provider().supportsLeadAlone()) {
-            return; // the two rules above hold it to its word
+            return; // the rules above hold it to its word
         }
         world().start(1, 2);
         List<TestReplica> replicas = world().openGroup(TestCluster.ids(2), TestCluster.id(1), TestCluster.id(2));

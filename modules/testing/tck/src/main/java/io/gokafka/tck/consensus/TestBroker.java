@@ -3,6 +3,7 @@ package io.gokafka.tck.consensus;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.storage.LogConfig;
@@ -10,12 +11,14 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** One broker of a {@link TestCluster}: a storage and a consensus, without the rest. */
 public final class TestBroker implements AutoCloseable {
     private final BrokerId id;
     private final Consensus consensus;
+    private final Set<ConsensusAbility> lacked;
     private final Storage storage;
     private final LogConfig logs;
     private final Map<LogId, TestReplica> replicas = new ConcurrentHashMap<>();
@@ -23,6 +26,7 @@ public final class TestBroker implements AutoCloseable {
     TestBroker(BrokerId id, Consensus consensus, Storage storage, LogConfig logs) {
         this.id = id;
         this.consensus = consensus;
+        this.lacked = ConsensusAbility.lackedBy(consensus);
         this.storage = storage;
         this.logs = logs;
     }
@@ -37,10 +41,18 @@ public final class TestBroker implements AutoCloseable {
         return consensus;
     }
 
+    /** Whether the plugin claims an ability of {@link Consensus}. */
+    boolean claims(ConsensusAbility ability) {
+        return !lacked.contains(ability);
+    }
+
     /** Opens its replica of a group with these initial voters. */
     public TestReplica open(LogId group, List<BrokerId> voters) {
+        return open(group, voters, new RecordingListener());
+    }
+
+    TestReplica open(LogId group, List<BrokerId> voters, RecordingListener listener) {
         ReplicaStore store = storage.open(group, logs);
-        RecordingListener listener = new RecordingListener();
         ReplicaGroup replica = consensus.open(new GroupSpec(group, voters), store, listener);
         TestReplica opened = new TestReplica(id, replica, store, listener);
         replicas.put(group, opened);

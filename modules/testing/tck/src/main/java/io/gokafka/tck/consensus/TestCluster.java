@@ -9,6 +9,7 @@ import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.consensus.Role;
+import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageProvider;
@@ -23,6 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /** Brokers on free ports of the loopback interface, with a group that most tests use. For one thread. */
@@ -35,9 +38,11 @@ public final class TestCluster implements AutoCloseable {
     private final ConsensusProvider consensus;
     private final StorageProvider storage;
     private final Path root;
-    private final Settings settings;
     private final Map<BrokerId, HostPort> addresses = new HashMap<>();
     private final Map<BrokerId, TestBroker> brokers = new HashMap<>();
+    private final Map<BrokerId, UUID> directories = new HashMap<>();
+    private Settings settings;
+    private Security security = Security.OFF;
 
     /**
      * A cluster of brokers named {@code node1}, {@code node2}, ..., none of which is started.
@@ -88,6 +93,28 @@ public final class TestCluster implements AutoCloseable {
         addresses.put(id, freeAddress());
     }
 
+    UUID directory(BrokerId id) {
+        return directories.computeIfAbsent(id, _ -> UUID.randomUUID());
+    }
+
+    /** For the brokers that are started later. */
+    void addSettings(Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(settings.values());
+        all.putAll(more);
+        settings = new Settings(all);
+    }
+
+    /** For the brokers that are started later. */
+    void secure(Security with) {
+        security = with;
+    }
+
+    void awaitReachable(BrokerId from, Collection<BrokerId> expected) {
+        Await.until(
+                from + " reaches " + expected,
+                () -> broker(from).consensus().reachable().equals(Set.copyOf(expected)));
+    }
+
     /** Starts brokers; none waits for another. */
     public void start(int... numbers) {
         for (int number : numbers) {
@@ -98,8 +125,8 @@ public final class TestCluster implements AutoCloseable {
     /** Starts a broker of a cluster that knows these peers. */
     public TestBroker start(String cluster, BrokerId id, Map<BrokerId, HostPort> peers) {
         HostPort address = address(id);
-        Consensus started =
-                consensus.start(new ConsensusContext(cluster, id, address, peers, Durability.SYNC, settings));
+        Consensus started = consensus.start(new ConsensusContext(
+                cluster, id, address, peers, Durability.SYNC, settings, security, Optional.of(directory(id))));
         Path directory = root.resolve(id.value());
         try {
             Files.createDirectories(directory);

@@ -1,6 +1,7 @@
 package io.gokafka.tck.consensus;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
@@ -30,6 +31,11 @@ public record TestReplica(BrokerId broker, ReplicaGroup group, ReplicaStore stor
     /** Proposes a batch and waits for its commit. */
     public Proposal.Entry commit(String... values) {
         return Await.result(propose(values).committed());
+    }
+
+    /** Whether the plugin claims an ability of {@link ReplicaGroup}. */
+    boolean claims(ConsensusAbility ability) {
+        return !ConsensusAbility.lackedBy(group).contains(ability);
     }
 
     /** Its state. */

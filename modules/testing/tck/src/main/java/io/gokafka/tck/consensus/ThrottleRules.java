@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.Throttles;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public interface ThrottleRules extends HasCluster {
         TestReplica leader = TestCluster.leader(world().openGroup(voters, voters.getFirst()));
         fill(leader);
         boolean obeys = limitReceiving(1);
+        assertEquals(world().broker(second).claims(ConsensusAbility.THROTTLE), obeys, "the answer for any limit");
 
         TestReplica learner = world().openGroup(voters, second).getFirst();
         if (obeys) {

@@ -241,7 +241,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         }
         if (cluster().kernel().metadata().replica().lacksProposeAt()) {
             throw invalid(
-                    "the cluster's consensus plugin cannot keep offsets: restore into a cluster with consensus=jgroups");
+                    "the cluster's consensus plugin cannot keep offsets: restore into a cluster with consensus=jgroups or jgroups-raft");
         }
     }
 
