@@ -21,6 +21,9 @@ public final class BrokerNode {
     /** {@code -Dgokafka.storage=NAME} lets all tests run with another storage than the default. */
     private static final @Nullable String STORAGE = System.getProperty("gokafka.storage");
 
+    /** {@code -Dgokafka.consensus=NAME} gives another consensus to each new broker whose test names none. */
+    private static final @Nullable String CONSENSUS = System.getProperty("gokafka.consensus");
+
     /** These brokers live too shortly for the optimising compiler to pay. The smoke test and the attack run with it. */
     public static final Map<String, String> ENVIRONMENT =
             Map.of("GOKAFKA_HEAP", "256m", "GOKAFKA_JVM_OPTS", "-XX:TieredStopAtLevel=1");
@@ -37,6 +40,7 @@ public final class BrokerNode {
     private List<String> flags = List.of();
     private Image image = Image.built();
     private @Nullable String storage = STORAGE;
+    private @Nullable String consensus = CONSENSUS;
     private @Nullable SmallDisk disk;
     private @Nullable Process process;
 
@@ -67,9 +71,10 @@ public final class BrokerNode {
         environment = Map.copyOf(variables);
     }
 
-    /** From the next start on, the broker runs another version, and ignores {@code -Dgokafka.storage}. */
+    /** From the next start on, the broker runs another version, and ignores {@code -Dgokafka.storage} and {@code -Dgokafka.consensus}. */
     public void use(Image version) {
         storage = null;
+        consensus = null;
         image = version;
     }
 
@@ -127,7 +132,7 @@ public final class BrokerNode {
         if (image.hasSetting("balance-delay") && settings.stream().noneMatch(s -> s.startsWith("balance-delay="))) {
             args.addAll(List.of("--set", "balance-delay=1h")); // tests look up a leader once, and then talk to it
         }
-        settings.forEach(s -> args.addAll(List.of("--set", s)));
+        settingsWithConsensus().forEach(s -> args.addAll(List.of("--set", s)));
         args.addAll(flags);
         args.addAll(List.of(more));
         ProcessBuilder builder = image.builder(directory, environment, args.toArray(String[]::new));
@@ -138,6 +143,19 @@ public final class BrokerNode {
         process = builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .start();
+    }
+
+    /** Both shipped plugins have the same settings under their own names. A member's directory remembers the consensus. */
+    private List<String> settingsWithConsensus() {
+        if (consensus == null || settings.stream().anyMatch(s -> s.startsWith("consensus="))) {
+            return settings;
+        }
+        List<String> all = new ArrayList<>(settings);
+        all.replaceAll(s -> s.replace("consensus.jgroups.", "consensus." + consensus + "."));
+        if (Files.notExists(data().resolve("broker.properties"))) {
+            all.add("consensus=" + consensus);
+        }
+        return all;
     }
 
     public boolean isRunning() {

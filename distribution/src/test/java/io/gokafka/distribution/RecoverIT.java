@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Of two replicas, one's machine is gone for good: an operator lets the other one lead. */
+/** A majority of the replicas is gone for good: an operator lets the last replica lead. */
 @Tag("ci")
 class RecoverIT {
     private static final TopicPartition PARTITION = new TopicPartition("pair", 0);
@@ -106,6 +106,33 @@ class RecoverIT {
 
             assertTrue(client.partitions().electUncleanLeader(PARTITION));
             awaitSeen(outsider, true);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theLastOfThreeBrokersIsRecoveredAndTakesANewMember() throws Exception {
+        try (TestCluster cluster = TestCluster.ofThree(directory)) {
+            List<String> sent = new ArrayList<>();
+            try (GokafkaClient client = cluster.connect()) {
+                client.topics().create(PARTITION.topic(), 1, 3, Map.of());
+                sent.addAll(produce(client, "first", 100));
+            }
+            BrokerNode survivor = cluster.leader(PARTITION.topic(), 0);
+            cluster.nodes().forEach(BrokerNode::kill);
+
+            cluster.run("storage", "recover", survivor.data().toString(), "--accept-loss");
+            survivor.start();
+            cluster.awaitReady(survivor);
+            BrokerNode added = cluster.add();
+            added.start("--join-addr", survivor.grpc());
+            cluster.awaitReady(added);
+
+            try (GokafkaClient client = cluster.connect()) {
+                awaitTwoReplicas(client);
+                sent.addAll(produce(client, "later", 10));
+                assertEquals(sent, Values.read(client, PARTITION, sent.size()));
+            }
         }
     }
 

@@ -58,24 +58,35 @@ final class BackupIT {
     @Test
     @Tag("ci")
     void everyBackupUnderTransfersAndKillsRestoresToTheRightTotal() throws Exception {
-        transferAndRestore(
-                Files.createDirectory(folder.resolve("store")).toUri().toString(), Map.of(), 1);
+        restoreAcrossPlugins("jgroups", "jgroups-raft");
+    }
+
+    @Test
+    @Tag("long")
+    void theSameFromJGroupsRaftIntoTheDefaultConsensus() throws Exception {
+        restoreAcrossPlugins("jgroups-raft", "jgroups");
+    }
+
+    private void restoreAcrossPlugins(String from, String into) throws Exception {
+        String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
+        transferAndRestore(store, Map.of("consensus", from), Map.of("consensus", into), 1);
     }
 
     @Test
     @Tag("long")
     void theSameInS3WithEachBrokerKilled() throws Exception {
         try (SeaweedFs server = new SeaweedFs(folder.resolve("s3"))) {
-            transferAndRestore("s3://" + SeaweedFs.BUCKET + "/prod", server.settings(), 3);
+            transferAndRestore("s3://" + SeaweedFs.BUCKET + "/prod", server.settings(), server.settings(), 3);
         }
     }
 
-    private void transferAndRestore(String store, Map<String, String> access, int kills) throws Exception {
+    private void transferAndRestore(String store, Map<String, String> ofOld, Map<String, String> ofNew, int kills)
+            throws Exception {
         List<Backup> all;
         Set<String> original;
         try (TestCluster cluster = TestCluster.ofThree(
                 Files.createDirectory(folder.resolve("old")),
-                settings(access, "storage=file", "object-store=" + store, "backup-interval=5s"))) {
+                settings(ofOld, "storage=file", "object-store=" + store, "backup-interval=5s"))) {
             try (Bank bank = new Bank(Kafka.of(cluster))) {
                 bank.awaitMoreCommits();
                 for (BrokerNode victim : cluster.nodes().subList(0, kills)) {
@@ -98,7 +109,7 @@ final class BackupIT {
         System.out.println(
                 "commits were held for " + all.stream().map(Backup::hold).toList() + " ms");
 
-        try (TestCluster cluster = oneBroker("new", settings(access, "storage=rocksdb"));
+        try (TestCluster cluster = oneBroker("new", settings(ofNew, "storage=rocksdb"));
                 Admin admin = Kafka.of(cluster).admin()) {
             for (Backup backup : all) {
                 restore(cluster, backup, store);
@@ -112,9 +123,9 @@ final class BackupIT {
         }
     }
 
-    private static String[] settings(Map<String, String> access, String... more) {
+    private static String[] settings(Map<String, String> own, String... more) {
         return Stream.of(
-                        access.entrySet().stream().map(Object::toString),
+                        own.entrySet().stream().map(Object::toString),
                         Stream.of(more),
                         Stream.of("offsets-topic-partitions=3", "transactions-topic-partitions=3"))
                 .flatMap(each -> each)
