@@ -32,6 +32,12 @@ final class LeadershipHandover {
     /** A leadership that keeps returning comes from a broker that stops too. */
     private static final int MAX_HANDOVERS = 2;
 
+    /** A few elections take milliseconds, but a hundred at once hold up their writes for a second. */
+    private static final int TRANSFERS_A_PASS = 4;
+
+    /** A broker with many leaderships begins more transfers in each pass, so that all begin within these passes. */
+    private static final int MOST_PASSES = 40;
+
     /** What a handover needs of a {@link Replica}. */
     record Group(
             Supplier<Optional<GroupStatus>> status,
@@ -41,6 +47,8 @@ final class LeadershipHandover {
     private final BrokerId self;
     private final Supplier<Set<BrokerId>> reachable;
     private final LongSupplier nanos;
+    private long transfersAPass;
+    private long transfersLeft;
 
     LeadershipHandover(BrokerId self, Supplier<Set<BrokerId>> reachable, LongSupplier nanos) {
         this.self = self;
@@ -54,6 +62,12 @@ final class LeadershipHandover {
      */
     void run(List<Group> groups, Duration atMost) throws InterruptedException {
         long deadline = nanos.getAsLong() + atMost.toNanos();
+        long led = groups.stream()
+                .flatMap(group -> group.status().get().stream())
+                .filter(GroupStatus::isLeader)
+                .count();
+        long passes = Math.clamp(atMost.toNanos() / 4 / PASS_NANOS, 1, MOST_PASSES);
+        transfersAPass = Math.max(TRANSFERS_A_PASS, Math.ceilDiv(led, passes));
         List<Handover> all = groups.stream().map(Handover::new).toList();
         List<Handover> pending = advance(all);
         Set<Handover> initial = new HashSet<>(pending);
@@ -67,6 +81,7 @@ final class LeadershipHandover {
     /** Returns the handovers that go on. */
     private List<Handover> advance(List<Handover> handovers) {
         Set<BrokerId> inReach = reachable.get();
+        transfersLeft = transfersAPass;
         List<Handover> pending = new ArrayList<>();
         for (Handover handover : handovers) {
             if (handover.advance(inReach)) {
@@ -127,6 +142,9 @@ final class LeadershipHandover {
                 return status.role()
                         .leader()
                         .isEmpty(); // the election after a failed transfer may need this broker's vote
+            }
+            if (transfer.isEmpty() && --transfersLeft < 0) {
+                return true; // in a later pass
             }
             BrokerId successor = successor(followers, status);
             attempts.merge(successor, 1, Integer::sum);

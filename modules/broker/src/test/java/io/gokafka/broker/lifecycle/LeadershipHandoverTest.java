@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,6 +74,23 @@ final class LeadershipHandoverTest {
         handOver(group);
 
         assertEquals(List.of(AHEAD, BEHIND), group.tried);
+    }
+
+    @Test
+    void fewTransfersBeginInEachPass() throws InterruptedException {
+        List<Long> passOfTransfer = new ArrayList<>();
+        AtomicLong passes = new AtomicLong();
+        List<LeadershipHandover.Group> groups = Stream.generate(
+                        () -> new Scripted(_ -> passOfTransfer.add(passes.get())))
+                .limit(6)
+                .map(each -> new LeadershipHandover.Group(each::status, each::transfer, _ -> false))
+                .toList();
+        Supplier<Set<BrokerId>> onceInEachPass = () -> {
+            passes.incrementAndGet();
+            return reachable;
+        };
+        new LeadershipHandover(SELF, onceInEachPass, nanos::get).run(groups, Duration.ofMinutes(1));
+        assertEquals(List.of(1L, 1L, 1L, 1L, 2L, 2L), passOfTransfer);
     }
 
     @Test

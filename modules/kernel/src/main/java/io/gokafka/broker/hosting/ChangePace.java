@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paces the planned changes of the groups that this broker leads, whoever has asked for those changes. Each change holds an election, during which
+ * Paces the planned changes of the groups that this broker leads. Each change holds an election, during which
  * the group's writes wait. A few elections take milliseconds, but hundreds at once take seconds each.
  *
  * <p>A change has a slot until the change ends, or until the slot times out. So a long copy or a slow disk does not hold up the other changes.

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Decides which leader this broker names for a partition. While leadership changes hands, clients are told of the old leader, as in Kafka:
+ * Decides which leader this broker names for a partition. While leadership changes hands, this broker names the old leader, as in Kafka:
  * kafka-go keeps "no leader" for seconds, and fails each write meanwhile.
  *
  * <p>Threading: safe for use by several threads. Nothing blocks.

@@ -59,6 +59,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
     private final Duration freeze;
     private final Duration tick;
     private final Timers timers;
+    private final HandBackTurns handBackTurns = new HandBackTurns();
     private final Port<P> port;
     private final DiskWaits disk = new DiskWaits();
     private final HealthTracker tracker = new HealthTracker();
@@ -320,6 +321,11 @@ public final class PeerMonitor<P> implements BrokerHealth {
     public boolean mayHandBackTo(BrokerId preferred) {
         Heartbeat.Complaint complaint = report.complaints().get(preferred);
         return (complaint == null || complaint.reason() != Suspicion.FAILED_HANDOVERS) && !stopping.contains(preferred);
+    }
+
+    @Override
+    public Duration handBackTurn() {
+        return handBackTurns.reserve(timers.nanos());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** What the groups of a broker share about handovers of leadership. Safe for use by several threads; no method waits for IO. */
@@ -17,6 +18,11 @@ public interface BrokerHealth {
     /** False for a broker that stops, and for a growing time after a broker has repeatedly failed to take leaderships back. */
     default boolean mayHandBackTo(BrokerId preferred) {
         return true;
+    }
+
+    /** Reserves the next turn for a transfer to a preferred leader, and returns the time until that turn. A broker that has just started elects slowly. */
+    default Duration handBackTurn() {
+        return Duration.ZERO;
     }
 
     /** Counts the outcome of a transfer to a preferred leader. */

@@ -13,6 +13,7 @@ final class LeaderWatch {
     private long heardOfLeaderAt;
     private long preferredSince = Long.MAX_VALUE;
     private long commitSeen;
+    private boolean awaitsTurn;
 
     LeaderWatch(GroupContext context, RoleChanges roles, PlannedChanges plannedChanges) {
         this.context = context;
@@ -45,22 +46,40 @@ final class LeaderWatch {
 
     /** Transfers leadership to the preferred replica once that replica has been ready for {@code delay}. */
     void rebalance(Duration delay) {
-        LeaderState leading = roles.leading();
-        BrokerId preferred = context.logState().voters().getFirst();
-        Progress progress = leading == null ? null : leading.progressOf(preferred);
         long goal = commitSeen;
         commitSeen = context.logState().commit();
-        if (progress == null
-                || !isReady(progress, goal)
-                || !context.options().listener().isFitToLead(preferred)
-                || !context.options().health().mayHandBackTo(preferred)) {
+        if (awaitsTurn || !mayHandBack(goal)) {
             preferredSince = Long.MAX_VALUE;
         } else if (preferredSince == Long.MAX_VALUE) {
             preferredSince = context.now();
         } else if (context.now() - preferredSince >= delay.toNanos()) {
             preferredSince = Long.MAX_VALUE;
+            awaitsTurn = true;
+            Duration turn = context.options().health().handBackTurn();
+            if (turn.isZero()) {
+                handBack(goal);
+            } else {
+                context.after(turn, () -> handBack(goal));
+            }
+        }
+    }
+
+    private void handBack(long goal) {
+        awaitsTurn = false;
+        if (mayHandBack(goal)) {
+            BrokerId preferred = context.logState().voters().getFirst();
             plannedChanges.transfer(preferred, context.options().health().watchHandBack(preferred));
         }
+    }
+
+    private boolean mayHandBack(long goal) {
+        LeaderState leading = roles.leading();
+        BrokerId preferred = context.logState().voters().getFirst();
+        Progress progress = leading == null ? null : leading.progressOf(preferred);
+        return progress != null
+                && isReady(progress, goal)
+                && context.options().listener().isFitToLead(preferred)
+                && context.options().health().mayHandBackTo(preferred);
     }
 
     /** The replica must keep up. A replica with a full disk would never take over, and the transfer would hold up all writes. */

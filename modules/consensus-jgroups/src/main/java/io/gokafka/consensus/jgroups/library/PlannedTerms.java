@@ -153,8 +153,11 @@ final class PlannedTerms {
                 || !group.followers().counts(log.voters().getFirst())) {
             rebalanceAt = 0;
         } else if (rebalanceAt == 0) {
-            rebalanceAt =
-                    group.now() + group.shared().settings().rebalanceDelay().toNanos();
+            Duration delay = group.shared()
+                    .settings()
+                    .rebalanceDelay()
+                    .plus(group.shared().health().handBackTurn());
+            rebalanceAt = group.now() + delay.toNanos();
         } else if (group.now() - rebalanceAt >= 0
                 && group.followers().keepsUp(log.voters().getFirst())) {
             rebalanceAt = 0;
