@@ -162,6 +162,10 @@ final class Elections {
         backoff.onlyFor(context.peers().reachableVoters()::contains);
         if (now != null) {
             now.asked().retainAll(context.peers().reachableVoters());
+            if (now.kind() == Kind.VOTE) {
+                // A voter that has left may come back without its disk, and help the old leader in spite of this vote.
+                context.peers().gone().forEach(now.responses()::remove);
+            }
             conclude(now, false);
         }
     }
