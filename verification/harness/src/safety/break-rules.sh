@@ -4,12 +4,13 @@ set -u
 
 usage() {
     cat <<'USAGE'
-usage: break-rules.sh [-n] [-d DIR] all | NAME...
+usage: break-rules.sh [-n] [-s] [-d DIR] all | NAME...
   Each NAME.patch beside this script breaks one rule and names the test that must fail then. They are tried in a scratch
   worktree (what is committed, and changes of tracked files); the tree itself is not touched. Prints a table of results.
   NAME     a patch, or the beginning of its name: S1 is all of rule S1
   -d DIR   the worktree is made in DIR and kept, so that the next run has less to compile
   -n       lets Maven use the network; without it, what it needs must be there already
+  -s       tries the search of small cases instead of the test, for the patches that name a scenario after 'Search:'
   -l       lists the patches
   -c       checks only that each patch still applies
 exit code: 0 when every test was green without its patch and red with it, 1 when not, 2 when it could not be tried
@@ -20,15 +21,17 @@ here=$(cd "$(dirname "$0")" && pwd -P)
 root=$(cd "$here" && git rev-parse --show-toplevel) || exit 2
 scratch=
 network=-o
+search=
 
 list() { for patch in "$here"/*.patch; do echo "$(basename "$patch" .patch): $(field Break "$patch")"; done; }
 field() { sed -n "s/^$1: //p" "$2" | head -n 1; }
+test_line() { if [ -n "$search" ]; then echo 'raft SearchTest#smallScenariosKeepTheInvariants'; else field Test "$1"; fi; }
 module_of() { # as a folder
     local name
-    name=$(field Test "$1" | cut -d' ' -f1)
+    name=$(test_line "$1" | cut -d' ' -f1)
     (cd "$root" && ls -d "verification/$name" "modules/$name" "modules/features/$name" "modules/testing/$name" 2>/dev/null | head -n 1)
 }
-test_of() { field Test "$1" | cut -d' ' -f2; }
+test_of() { test_line "$1" | cut -d' ' -f2; }
 
 check() {
     local status=0
@@ -41,10 +44,11 @@ check() {
     return $status
 }
 
-while getopts hnlcd: option; do
+while getopts hnslcd: option; do
     case $option in
         h) usage; exit 0 ;;
         n) network= ;;
+        s) search=1 ;;
         l) list; exit 0 ;;
         c) check; exit ;;
         d) scratch=$OPTARG ;;
@@ -60,6 +64,7 @@ for name in "$@"; do
     found=0
     for patch in "$here/$name".patch "$here/$name"*.patch; do
         [ -f "$patch" ] || continue
+        [ -z "$search" ] || [ -n "$(field Search "$patch")" ] || continue
         found=1
         case " ${patches[*]-} " in *" $patch "*) ;; *) patches+=("$patch") ;; esac
         [ "$patch" = "$here/$name.patch" ] && break
@@ -125,6 +130,11 @@ with_patch() { # module, Class#method, changed files
         *) "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -parameters -d "$scratch/broken" -cp "$path" "$@" >>"$log" 2>&1 ||
             { echo "does not compile"; return; } ;;
     esac
+    if [ -n "$search" ]; then # only a violation counts, and an incomplete search does not
+        timeout 180 "$JAVA_HOME/bin/java" $jvm -cp "$scratch/broken:$path" io.gokafka.raft.search.SearchCommand "$(field Search "$patch")" 2>&1 |
+            tee -a "$log" | grep '^VIOLATION' >/dev/null && echo red || echo green
+        return
+    fi
     (cd "$module" && timeout 180 "$JAVA_HOME/bin/java" $jvm -cp "$scratch/broken:$path:$launcher:$scratch/runner" \
         RunTest "${class#TEST-}" "${test#*#}" 2>>"$log") || echo "did not end"
 }
@@ -149,6 +159,7 @@ for patch in "${patches[@]}"; do
         git checkout -q --force .
     fi
     [ "$result" = red ] || status=1
+    [ -z "$search" ] || test="search $(field Search "$patch")"
     echo "| ${name%%-*} | \`$name\` | \`$module\` \`${test/\#/.}\` | $result |"
 done
 [ $status = 0 ] || echo "what was said: $log" >&2

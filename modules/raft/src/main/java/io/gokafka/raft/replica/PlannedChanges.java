@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Leadership transfers and changes of voters. For both, the leader begins a new term: in favour of a successor, or for itself with other voters. A
- * change of voters begins only after an entry of the leader's term is committed, and uses the very next term ({@code docs/development/consensus.md} says why that
- * is safe). For the group's thread.
+ * change of voters begins only after an entry of the leader's term is committed, and uses the very next term.
+ * {@code docs/development/protocol.md#voters-change-with-a-new-term} says why that is safe. For the group's thread.
  */
 final class PlannedChanges {
     private static final long TRANSFER_NANOS = 3_000_000_000L;
