@@ -53,6 +53,12 @@ final class Options implements Command.Options {
     String storage = "";
 
     @Parameter(
+            names = "--consensus",
+            description =
+                    "with --against: the consensus of the measured image. The other image has its default, and may be the same folder")
+    String consensus = "";
+
+    @Parameter(
             names = "--warm-up-minutes",
             description = "how long a case is repeated at most, until the compilers take under 5 % of the CPU time")
     int warmUpMinutes = 15;
@@ -102,6 +108,9 @@ final class Options implements Command.Options {
         require(
                 storage.isEmpty() || against != null,
                 "--storage needs --against; otherwise name gokafka-file or gokafka-rocksdb in --contenders");
+        require(
+                consensus.isEmpty() || against != null,
+                "--consensus needs --against; otherwise name gokafka-jgroups-raft in --contenders");
         if (against != null) {
             require(!tls, "--tls is for the comparison with Kafka");
             requireImage("--against", against);

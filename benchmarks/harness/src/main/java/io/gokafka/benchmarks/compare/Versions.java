@@ -7,6 +7,7 @@ import io.gokafka.benchmarks.report.Pairs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,13 @@ final class Versions {
 
     private Round start(String title, Path image, Path directory, Tools shared)
             throws IOException, InterruptedException {
-        Map<String, String> settings = options.storage.isEmpty() ? Map.of() : Map.of("storage", options.storage);
+        Map<String, String> settings = new HashMap<>();
+        if (!options.storage.isEmpty()) {
+            settings.put("storage", options.storage);
+        }
+        if (!options.consensus.isEmpty() && title.equals(PRESENT)) {
+            settings.put("consensus", options.consensus);
+        }
         return new Round(
                 title,
                 Peer.gokafka(image, directory.resolve(title), BROKERS, settings, Optional.empty()),
@@ -65,7 +72,8 @@ final class Versions {
     String report() {
 
         return "Machine: " + Machine.description(options.directory) + "; clients and brokers on it together.\n"
-                + EARLIER + ": " + options.against().orElseThrow() + "; " + PRESENT + ": " + options.image + ".\n"
+                + EARLIER + ": " + options.against().orElseThrow() + "; " + PRESENT + ": " + options.image
+                + (options.consensus.isEmpty() ? "" : " with consensus=" + options.consensus) + ".\n"
                 + "Medians, and ratios made within a pair. \"differs\": so many pairs on one side of 1 are chance in at most one of 20 cases;"
                 + " less than six pairs cannot tell.\n" + Report.listed(turns.flaws()) + "\n"
                 + new Pairs(figures, figures.ratios().getFirst()).table();
