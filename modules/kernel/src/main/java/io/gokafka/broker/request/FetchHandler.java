@@ -44,7 +44,22 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
                 var _ = watched.await(request);
             }
         }
-        return readOrAwaitDownloads(request);
+        Fetch.Result result = readOrAwaitDownloads(request);
+        awaitSuccessors(result);
+        return result;
+    }
+
+    private void awaitSuccessors(Fetch.Result result) throws InterruptedException {
+        try {
+            for (Fetch.PartitionResult each : result.partitions()) {
+                if (each.failure().isPresent()) {
+                    lookup.awaitSuccessor(each.topic(), each.partition());
+                }
+            }
+        } catch (InterruptedException e) {
+            result.close();
+            throw e;
+        }
     }
 
     /**

@@ -19,6 +19,9 @@ final class LeaderChangeWait {
     /** Counted from the change of the role, so the waits of several requests and partitions do not add up. */
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    /** A fetch also has the records of other partitions, so a fetch waits only for the election of a handover. */
+    private static final Duration FETCH_TIMEOUT = Duration.ofMillis(200);
+
     /** A change of the metadata ends a pause early; a change of the replica does not. */
     private static final Duration PAUSE = Duration.ofMillis(10);
 
@@ -34,20 +37,27 @@ final class LeaderChangeWait {
         if (replica.hasBegun() && replica.isLeaderReady()) {
             return;
         }
-        while (isChanging(key, replica, metadata.image())) {
-            var _ = metadata.await(image -> !isChanging(key, replica, image), PAUSE);
+        while (isChanging(key, replica, metadata.image(), TIMEOUT)) {
+            var _ = metadata.await(image -> !isChanging(key, replica, image, TIMEOUT), PAUSE);
         }
         if (metadata.image().leaders().containsKey(key)) {
             replica.begun(); // the host notes the same, but only in its next pass
         }
     }
 
-    private boolean isChanging(PartitionKey key, Replica replica, ClusterImage image) {
+    /** Lets a refused fetch name the successor. Without that name, a consumer asks for metadata, with a backoff of up to a second. */
+    void awaitSuccessor(PartitionKey key, Replica replica) throws InterruptedException {
+        while (replica.role().leader().isEmpty() && isChanging(key, replica, metadata.image(), FETCH_TIMEOUT)) {
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private boolean isChanging(PartitionKey key, Replica replica, ClusterImage image, Duration timeout) {
         Role role = replica.role();
         LeaderHistory history = hosted.leaderHistory(key).orElse(null);
         if (history == null
                 || !replica.takesPart()
-                || history.sinceLeadChanged(role).compareTo(TIMEOUT) >= 0) {
+                || history.sinceLeadChanged(role).compareTo(timeout) >= 0) {
             return false;
         }
         ClusterImage.Leader reported = image.leaders().get(key);

@@ -111,6 +111,15 @@ final class TopicLookup {
         hosted.await(keys, OPENING);
     }
 
+    /** See {@link LeaderChangeWait#awaitSuccessor}. Passes over a partition without a replica here. */
+    void awaitSuccessor(String name, int partition) throws InterruptedException {
+        Optional<PartitionKey> key = metadata.image().topic(name).map(topic -> new PartitionKey(topic.id(), partition));
+        Optional<HostedPartition> found = key.flatMap(hosted::find);
+        if (found.isPresent()) {
+            leaderChange.awaitSuccessor(key.orElseThrow(), found.get().replica());
+        }
+    }
+
     /** See {@link ClusterImage#isInternal}. */
     boolean isInternal(String name) {
         return metadata.image().isInternal(name);
