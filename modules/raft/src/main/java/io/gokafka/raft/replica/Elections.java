@@ -6,13 +6,11 @@ import io.gokafka.raft.rules.VoteRules;
 import io.gokafka.raft.rules.VoteRules.Kind;
 import io.gokafka.raft.rules.VoteRules.Verdict;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +92,7 @@ final class Elections {
     private void begin(Kind kind, long term, Optional<BrokerId> wished) {
         Set<BrokerId> asked = new HashSet<>(context.peers().reachableVoters());
         asked.remove(context.self());
-        ElectionRound begun = new ElectionRound(kind, term, wished, asked, new HashMap<>(), new AtomicInteger());
+        ElectionRound begun = new ElectionRound(kind, term, wished, asked);
         round = begun;
         RaftMessage.VoteResponse own = answer(context.self(), kind, term);
         begun.responses().put(context.self(), own);
@@ -112,7 +110,7 @@ final class Elections {
         asking.times().incrementAndGet();
         for (BrokerId voter : asking.asked()) {
             if (!asking.responses().containsKey(voter)) {
-                context.transport().send(voter, new RaftMessage.VoteRequest(asking.term(), asking.kind()));
+                context.transport().send(voter, asking.requestFor(voter));
             }
         }
         concludeAfter(timeouts.answers(), asking);
@@ -146,7 +144,7 @@ final class Elections {
         } else if (now != null
                 && now.asked().contains(replica)
                 && !now.responses().containsKey(replica)) {
-            context.transport().send(replica, new RaftMessage.VoteRequest(now.term(), now.kind()));
+            context.transport().send(replica, now.requestFor(replica));
         }
     }
 
@@ -162,10 +160,6 @@ final class Elections {
         backoff.onlyFor(context.peers().reachableVoters()::contains);
         if (now != null) {
             now.asked().retainAll(context.peers().reachableVoters());
-            if (now.kind() == Kind.VOTE) {
-                // A voter that has left may come back without its disk, and help the old leader in spite of this vote.
-                context.peers().gone().forEach(now.responses()::remove);
-            }
             conclude(now, false);
         }
     }
@@ -244,7 +238,7 @@ final class Elections {
                 && response.kind() == now.kind()
                 && response.asked() == now.term()
                 && now.asked().contains(from)) {
-            now.responses().put(from, response);
+            now.take(from, response);
             conclude(now, false);
         }
     }
@@ -336,8 +330,7 @@ final class Elections {
             leader = VoteRules.leader(answers, context.self());
         }
         if (leader.isPresent() && (vote.complete() || overdue || isBestOfNewGroup(vote, leader.get()))) {
-            round = null;
-            announce(leader.get(), vote.term());
+            decide(vote, leader.get());
         } else if (leader.isPresent() && !vote.awaitsWished()) {
             concludeAfter(timeouts.grace(), vote);
         } else if (overdue && vote.isWorthAsking()) {
@@ -351,6 +344,17 @@ final class Elections {
     private boolean isBestOfNewGroup(ElectionRound vote, BrokerId leader) {
         return vote.kind() == Kind.FIRST_VOTE
                 && leader.equals(context.logState().voters().getFirst());
+    }
+
+    private void decide(ElectionRound vote, BrokerId winner) {
+        if (vote.needsRecount(winner)) {
+            ElectionRound recount = vote.recount(context.self());
+            round = recount;
+            ask(recount);
+        } else {
+            round = null;
+            announce(winner, vote.term());
+        }
     }
 
     private void announce(BrokerId leader, long term) {

@@ -159,6 +159,14 @@ public final class VoteRules {
         return firstAt(end, best.voters(), votes).or(() -> firstAt(end, votes.keySet(), votes));
     }
 
+    /**
+     * Whether an organiser asks for all votes again once it has a majority. Until a majority has entered the new term, a voter can lose its disk,
+     * catch up with the old leader, and act against its forgotten vote. With three voters, the first vote beside the organiser's makes that majority.
+     */
+    public static boolean needsRecount(List<BrokerId> voters) {
+        return Quorum.size(voters) > 2;
+    }
+
     private static Optional<BrokerId> firstAt(
             LogEnd end, Collection<BrokerId> candidates, Map<BrokerId, Answer> votes) {
         for (BrokerId candidate : candidates) {

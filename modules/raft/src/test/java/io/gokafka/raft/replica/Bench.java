@@ -18,6 +18,7 @@ import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.message.VotersValue;
 import io.gokafka.raft.rules.LogEnd;
+import io.gokafka.raft.rules.VoteRules;
 import io.gokafka.raft.rules.VoteRules.Kind;
 import io.gokafka.raft.rules.VoteRules.Verdict;
 import io.gokafka.tck.consensus.RecordingListener;
@@ -267,7 +268,9 @@ final class Bench implements GroupTransport, Timers, BrokerHealth {
         run();
         List<BrokerId> others = voters.stream().filter(v -> !v.equals(ME)).toList();
         others.forEach(voter -> arrives(voter, ballot(2, Kind.PRE_VOTE)).run());
-        others.forEach(voter -> arrives(voter, ballot(2, Kind.VOTE)).run());
+        for (int counts = VoteRules.needsRecount(voters) ? 2 : 1; counts > 0; counts--) {
+            others.forEach(voter -> arrives(voter, ballot(2, Kind.VOTE)).run());
+        }
         return this;
     }
 

@@ -53,30 +53,6 @@ class VotingTest {
         assertEquals(Verdict.GRANTED, ask(bench, B, 4, Kind.VOTE), "the same organiser may ask again");
     }
 
-    /** The voter may have lost its disk, and may follow the old leader again. */
-    @Test
-    void theVoteOfAReplicaThatHasRestartedCountsOnlyWhenItIsGivenAgain() {
-        Bench bench = Bench.voter().log(1).open();
-        bench.replica().peersChanged(Map.of(ME, "me", B, "b", C, "c"), bench.replica()::startElection);
-        bench.arrives(B, grantedForTerm2(Kind.PRE_VOTE)).arrives(C, grantedForTerm2(Kind.PRE_VOTE));
-        bench.arrives(B, grantedForTerm2(Kind.VOTE));
-        bench.replica().peersChanged(Map.of(ME, "me", B, "b restarted"), () -> {});
-        assertFalse(bench.run().replica().status().isLeader());
-        bench.arrives(B, grantedForTerm2(Kind.VOTE));
-        assertTrue(bench.run().replica().status().isLeader());
-    }
-
-    private static RaftMessage grantedForTerm2(Kind kind) {
-        return new RaftMessage.VoteResponse(
-                kind == Kind.VOTE ? 2 : 1,
-                2,
-                kind,
-                Verdict.GRANTED,
-                new LogEnd(1, 1),
-                List.of(ME, B, C),
-                Optional.empty());
-    }
-
     /** The group was moved while this replica was away, and where it is now nobody has ever heard of it. */
     @Test
     void aReplicaThatMissesItsLeaderForLongAsksBrokersThatItKnowsNothingOf() {

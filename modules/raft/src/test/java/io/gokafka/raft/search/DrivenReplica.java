@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** A real {@link RaftReplica} that takes one {@link Input} at a time, on the caller's thread. */
 final class DrivenReplica implements GroupTransport, ReplicaListener {
@@ -53,7 +53,7 @@ final class DrivenReplica implements GroupTransport, ReplicaListener {
     private List<BrokerId> shown = List.of();
     private Optional<BrokerId> leader = Optional.empty();
     private Optional<String> fault = Optional.empty();
-    private @Nullable RaftMessage lastVoteRequest;
+    private final Map<BrokerId, RaftMessage.VoteRequest> unanswered = new HashMap<>();
     private boolean isStalled;
     private int commit;
 
@@ -128,6 +128,9 @@ final class DrivenReplica implements GroupTransport, ReplicaListener {
         if (receive.losesLeader() && leader.filter(known -> !known.equals(from)).isPresent()) {
             loseLeader();
         }
+        if (receive.message() instanceof RaftMessage.VoteResponse response) {
+            unanswered.remove(from, new RaftMessage.VoteRequest(response.asked(), response.kind()));
+        }
         replica.received(from, receive.message(), Entry.copy(receive.payload()));
     }
 
@@ -138,13 +141,13 @@ final class DrivenReplica implements GroupTransport, ReplicaListener {
         sent.clear();
     }
 
-    /** Ends the open round. The requests that the organiser repeats are lost: {@link Event#REPEAT} and {@link Event#DELAY} stand for them. */
+    /** Ends the open round. The repeated requests to silent voters are lost: {@link Event#REPEAT} and {@link Event#DELAY} stand for them. */
     private void timeOutVote() {
-        RaftMessage asked = lastVoteRequest;
+        Map<BrokerId, RaftMessage> asked = Map.copyOf(unanswered);
         do {
             timers.timeOutVote();
             run();
-        } while (sent.removeIf(each -> each.message().equals(asked)));
+        } while (sent.removeIf(each -> each.message().equals(asked.get(each.to()))));
     }
 
     private void read(Input.Read read) {
@@ -220,8 +223,8 @@ final class DrivenReplica implements GroupTransport, ReplicaListener {
         if (!Invariants.isOnDisk(message, to, store)) {
             fault = Optional.of("sends what a crash would make it forget: " + message);
         }
-        if (message instanceof RaftMessage.VoteRequest) {
-            lastVoteRequest = message;
+        if (message instanceof RaftMessage.VoteRequest request) {
+            unanswered.put(to, request);
         }
         if (reachable.contains(to)) {
             sent.add(new Sent(to, message, ByteBuffer.wrap(payload, offset, length)));

@@ -88,7 +88,7 @@ final class Scenarios {
                         .with(2, LOSS)
                         .upToTerm(4),
                 Starts.leftBehind("old-voters").with(1, ELECTION, LOSS).upToTerm(6),
-                Starts.forgottenVote("forgotten-vote", true)
+                Starts.forgottenVote("forgotten-vote", false)
                         .with(1, RECORD)
                         .with(2, LOSS)
                         .upToTerm(2));

@@ -29,14 +29,14 @@ class SearchTest {
         assertEquals(List.of(), gaps);
     }
 
-    /** The first limit in {@code docs/development/protocol.md#limits}. */
+    /** The recount of five voters needs a transport that repeats no response: {@code docs/development/protocol.md#blank-replicas}. */
     @Test
-    void anOrganiserThatMissesTheLossOfADiskGivesAShortestTrace() {
+    void aForgottenVoteThatTheNetworkRepeatsGivesAShortestTrace() {
         Scenario scenario =
-                Starts.forgottenVote("unseen", false).with(1, RECORD).upToTerm(2);
+                Starts.forgottenVote("repeated", true).with(1, RECORD, LOSS).upToTerm(2);
         String trace = Search.of(scenario).violation().orElseThrow();
         assertTrue(trace.contains("  1. arrives late: b -> e asks for a VOTE for term 2\n"), trace);
-        assertTrue(trace.contains("VIOLATION after 3 steps: b leads term 2"), trace);
+        assertTrue(trace.contains("VIOLATION after 6 steps: b leads term 2"), trace);
     }
 
     @Test

@@ -96,10 +96,15 @@ final class Starts {
     }
 
     /** Replica c has voted for b, has lost its disk, and has caught up with the old leader a. The request of b to e is on its way. */
-    static Scenario forgottenVote(String name, boolean organiserSeesRestart) {
+    static Scenario forgottenVote(String name, boolean isVoteRepeated) {
         return led(name, 5, "abcde")
-                .after('b', ORGANISE, lost(to("ad")), delayed(to("e").and(VOTE_REQUESTS)))
-                .after('c', Input.Restart.LOSE_DISK, lost(to("b")), delayed(to("b").and(_ -> !organiserSeesRestart)));
+                .after(
+                        'b',
+                        ORGANISE,
+                        lost(to("ad")),
+                        delayed(to("e").and(VOTE_REQUESTS)),
+                        repeated(VOTES.and(_ -> isVoteRepeated)))
+                .after('c', Input.Restart.LOSE_DISK, lost(to("b")), delayed(to("b")));
     }
 
     private static Predicate<Packet> all(Class<? extends RaftMessage> type) {

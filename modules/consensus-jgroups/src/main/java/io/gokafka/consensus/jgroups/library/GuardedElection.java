@@ -2,6 +2,7 @@ package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.raft.rules.VoteRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -107,19 +108,38 @@ final class GuardedElection extends ELECTION {
                 .on(new EmptyMessage().putHeader(ID, new VoteRequest(term)).setSrc(local_addr));
         receive(request, new VoteRequest(term));
         down_prot.down(request);
-        awaitVotes(running);
-        // Guard: the library counts the vote of a replica that has left the view, but overlooks that replica's log.
-        List<Address> counted = new ArrayList<>(getVotes().getValidResults());
-        counted.removeIf(voter -> !view.containsMember(voter));
-        if (group.isOver() || raft.currentTerm() != term || !counted.contains(local_addr)) {
-            getVotes().reset();
-        } else {
+        List<Address> counted = awaitVotes(running);
+        if (mayWin(term, counted) && needsRecount(running, term)) {
+            // Guard: a voter may have lost its disk while the organiser waited for other votes.
+            getVotes().reset(counted);
+            receive(request, new VoteRequest(term));
+            counted.stream()
+                    .filter(voter -> !voter.equals(local_addr))
+                    .forEach(voter -> group.outbox().send(voter, request));
+            counted = awaitVotes(running);
+        }
+        if (mayWin(term, counted)) {
             getVotes().retainAll(counted);
+        } else {
+            getVotes().reset();
         }
         roundTerm = 0;
     }
 
-    private void awaitVotes(Round running) {
+    private boolean mayWin(long term, List<Address> counted) {
+        return !group.isOver()
+                && raft.currentTerm() == term
+                && counted.contains(local_addr)
+                && counted.size() >= raft.majority();
+    }
+
+    /** A leader that organises has ended its own term already. */
+    private boolean needsRecount(Round running, long term) {
+        return !running.first() && !group.plans().isPlanned(term) && VoteRules.needsRecount(store.voters());
+    }
+
+    /** Returns the replicas whose votes count. */
+    private List<Address> awaitVotes(Round running) {
         long left = group.search().voteTimeout();
         try {
             while (left > 0 && !group.isOver() && raft.currentTerm() == roundTerm && isVoteMissing(running)) {
@@ -128,6 +148,10 @@ final class GuardedElection extends ELECTION {
         } catch (InterruptedException e) {
             throw new IllegalStateException("an election was interrupted", e);
         }
+        // Guard: the library counts the vote of a replica that has left the view, but overlooks that replica's log.
+        return getVotes().getValidResults().stream()
+                .filter(view::containsMember)
+                .toList();
     }
 
     private boolean isVoteMissing(Round running) {

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.record.Hole;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.StorageException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jgroups.protocols.raft.AppendEntriesResponse;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.election.VoteRequest;
@@ -121,6 +123,25 @@ class AdapterTest {
         a.receive(voteRequest(C, 4, 0));
 
         assertEquals(List.of(new Vote(4, RaftIds.brokerOf(B))), storedAtAnswer);
+    }
+
+    /** B votes, loses its disk, and acknowledges an entry to the old leader before C votes. */
+    @Test
+    void withFourVotersOnlyTheRecountNamesTheLeader() {
+        List<BrokerId> four =
+                Stream.concat(VOTERS.stream(), Stream.of(new BrokerId("d"))).toList();
+        try (GuardedLibrary organiser = new GuardedLibrary(new Vote(1, Optional.empty()), four)) {
+            AtomicLong entriesOfB = new AtomicLong();
+            organiser.onSend = message -> {
+                if (message.getHeader(GuardedElection.ID) instanceof VoteRequest) {
+                    long entries = B.equals(message.getDest()) ? entriesOfB.getAndIncrement() : 0;
+                    organiser.post(vote(message.getDest(), 2, entries, entries));
+                }
+            };
+            organiser.organise();
+            assertEquals(
+                    RaftIds.brokerOf(B), organiser.replica().status().role().leader());
+        }
     }
 
     @Test
