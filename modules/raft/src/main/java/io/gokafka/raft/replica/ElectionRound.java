@@ -42,12 +42,12 @@ record ElectionRound(
     }
 
     /** Whether a winner must win again; see {@link VoteRules#needsRecount}. A leader that organises has ended its own term already. */
-    boolean needsRecount(BrokerId winner) {
+    boolean needsRecount(BrokerId winner, BrokerId organiser) {
         return kind == Kind.VOTE
                 && wished.isEmpty()
                 && ofFirstCount.isEmpty()
                 && VoteRules.needsRecount(
-                        Objects.requireNonNull(responses.get(winner)).voters());
+                        Objects.requireNonNull(responses.get(winner)).voters(), organiser);
     }
 
     /** Asks the voters that have answered again, and keeps only the organiser's own vote. */

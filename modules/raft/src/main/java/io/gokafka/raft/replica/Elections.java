@@ -347,7 +347,7 @@ final class Elections {
     }
 
     private void decide(ElectionRound vote, BrokerId winner) {
-        if (vote.needsRecount(winner)) {
+        if (vote.needsRecount(winner, context.self())) {
             ElectionRound recount = vote.recount(context.self());
             round = recount;
             ask(recount);

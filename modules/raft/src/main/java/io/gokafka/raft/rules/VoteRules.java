@@ -161,10 +161,10 @@ public final class VoteRules {
 
     /**
      * Whether an organiser asks for all votes again once it has a majority. Until a majority has entered the new term, a voter can lose its disk,
-     * catch up with the old leader, and act against its forgotten vote. With three voters, the first vote beside the organiser's makes that majority.
+     * catch up with the old leader, and act against its forgotten vote. That needs a majority with two votes beside the organiser's.
      */
-    public static boolean needsRecount(List<BrokerId> voters) {
-        return Quorum.size(voters) > 2;
+    public static boolean needsRecount(List<BrokerId> voters, BrokerId organizer) {
+        return Quorum.size(voters) - (voters.contains(organizer) ? 1 : 0) > 1;
     }
 
     private static Optional<BrokerId> firstAt(

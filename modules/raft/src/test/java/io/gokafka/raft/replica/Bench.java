@@ -268,7 +268,7 @@ final class Bench implements GroupTransport, Timers, BrokerHealth {
         run();
         List<BrokerId> others = voters.stream().filter(v -> !v.equals(ME)).toList();
         others.forEach(voter -> arrives(voter, ballot(2, Kind.PRE_VOTE)).run());
-        for (int counts = VoteRules.needsRecount(voters) ? 2 : 1; counts > 0; counts--) {
+        for (int counts = VoteRules.needsRecount(voters, ME) ? 2 : 1; counts > 0; counts--) {
             others.forEach(voter -> arrives(voter, ballot(2, Kind.VOTE)).run());
         }
         return this;

@@ -11,9 +11,17 @@ import io.gokafka.raft.rules.VoteRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ElectionRoundTest {
+    @Test
+    void threeVotersNeedARecountOnlyWhenTheOrganiserWasRemoved() {
+        List<BrokerId> voters = Stream.of("a", "b", "c").map(BrokerId::new).toList();
+        assertFalse(VoteRules.needsRecount(voters, voters.getFirst()));
+        assertTrue(VoteRules.needsRecount(voters, new BrokerId("d")));
+    }
+
     @Test
     void aRecountSkipsTheResponseToARepeatedRequestOfTheFirstCount() {
         BrokerId voter = new BrokerId("b");

@@ -135,7 +135,9 @@ final class GuardedElection extends ELECTION {
 
     /** A leader that organises has ended its own term already. */
     private boolean needsRecount(Round running, long term) {
-        return !running.first() && !group.plans().isPlanned(term) && VoteRules.needsRecount(store.voters());
+        return !running.first()
+                && !group.plans().isPlanned(term)
+                && VoteRules.needsRecount(store.voters(), group.self());
     }
 
     /** Returns the replicas whose votes count. */

@@ -179,6 +179,19 @@ final class GuardedRaft extends RAFT {
             CommitTable.Entry known = commit_table.get(sender);
             if (counts && result.success() && (known == null || result.index() >= known.matchIndex())) {
                 super.handleAppendEntriesResponse(sender, term, result);
+                commitEarlierEntries();
+            }
+        }
+
+        /** The library commits only when the acknowledged entry itself gains its majority. With four voters, often only an earlier entry does. */
+        private void commitEarlierEntries() {
+            long first = Math.max(counted + 1, termStart);
+            long next = first;
+            while (request_table.isCommitted(next)) {
+                next++;
+            }
+            if (next > first) {
+                commitLogTo(next - 1, false);
             }
         }
     }

@@ -34,6 +34,9 @@ import org.junit.jupiter.api.Test;
 
 /** What the plugin adds to the library: durability, blank replicas, holes and bounds. */
 class AdapterTest {
+    private static final List<BrokerId> FOUR =
+            Stream.concat(VOTERS.stream(), Stream.of(new BrokerId("d"))).toList();
+
     private final GuardedLibrary a = new GuardedLibrary();
 
     @AfterEach
@@ -128,9 +131,8 @@ class AdapterTest {
     /** B votes, loses its disk, and acknowledges an entry to the old leader before C votes. */
     @Test
     void withFourVotersOnlyTheRecountNamesTheLeader() {
-        List<BrokerId> four =
-                Stream.concat(VOTERS.stream(), Stream.of(new BrokerId("d"))).toList();
-        try (GuardedLibrary organiser = new GuardedLibrary(new Vote(1, Optional.empty()), four)) {
+
+        try (GuardedLibrary organiser = new GuardedLibrary(new Vote(1, Optional.empty()), FOUR)) {
             AtomicLong entriesOfB = new AtomicLong();
             organiser.onSend = message -> {
                 if (message.getHeader(GuardedElection.ID) instanceof VoteRequest) {
@@ -141,6 +143,19 @@ class AdapterTest {
             organiser.organise();
             assertEquals(
                     RaftIds.brokerOf(B), organiser.replica().status().role().leader());
+        }
+    }
+
+    @Test
+    void acknowledgementsOfDifferentIndexesCommitWhatAMajorityHas() {
+        try (GuardedLibrary leader = new GuardedLibrary(new Vote(1, Optional.empty()), FOUR)) {
+            leader.winElection(2);
+            leader.propose();
+            leader.propose();
+            leader.receive(ack(B, 2, 2));
+            assertEquals(0, leader.commitIndex());
+            leader.receive(ack(C, 2, 3));
+            assertEquals(2, leader.commitIndex());
         }
     }
 
