@@ -4,6 +4,8 @@ import static io.gokafka.broker.fake.BrokerWorld.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
@@ -12,6 +14,7 @@ import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ReportLeaders;
@@ -27,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -194,6 +199,18 @@ final class LeaderChangeTest {
 
         world.consensus.group(LogId.CLUSTER).follow(Optional.empty());
         assertEquals(Optional.empty(), named());
+    }
+
+    @Test
+    void theOldLeaderRefusesAFetchOnlyWhenItKnowsTheSuccessor() {
+        FakeGroup group = led();
+        group.follow(Optional.empty());
+        world.passForGroups(Duration.ofHours(-1));
+        CompletableFuture<Fetch.Result> held =
+                world.send(new Fetch(List.of(new Fetch.Partition("t", 0, 0, 100, -1)), 0, 100, Duration.ZERO, false));
+        assertThrows(TimeoutException.class, () -> held.get(100, TimeUnit.MILLISECONDS));
+        group.follow(Optional.of(A));
+        assertTrue(Await.result(held).partitions().getFirst().failure().isPresent());
     }
 
     @Test
