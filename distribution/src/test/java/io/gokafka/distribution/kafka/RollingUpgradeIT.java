@@ -81,6 +81,9 @@ class RollingUpgradeIT {
                 before.check();
                 held.write();
                 assertEquals(release.level, Release.levelOf(cluster));
+                if (consensus.equals("jgroups-raft") && release == Release.FORMAT_5) {
+                    assertRestoreWaitsForTheLevel(cluster);
+                }
                 if (!hasSharedLog) {
                     assertTrue(convertRocksDb(cluster).contains("finish the upgrade"));
                 }
@@ -108,6 +111,13 @@ class RollingUpgradeIT {
             cluster.nodes().forEach(RollingUpgradeIT::assertNoRepair);
             assertNewDiskGetsStorage(release.defaultStorage(), cluster);
         }
+    }
+
+    /** An old leader would refuse the restored records, after {@code --replace} has deleted the topic. */
+    private static void assertRestoreWaitsForTheLevel(TestCluster cluster) throws Exception {
+        String refusal =
+                cluster.attempt("backups", "restore", "latest", "--dry-run").err();
+        assertTrue(refusal.contains("restores with consensus=jgroups-raft need feature level 18"), refusal);
     }
 
     /** The cluster has the newest level by now, and the broker that is asked has the other storage. */

@@ -199,6 +199,7 @@ final class BrokerCore implements AutoCloseable {
         Optional<LostBrokerWatch> lost =
                 LostBrokers.read(directory.path()).map(found -> watch(found, cluster.otherClusters()));
         ConsensusGaps.warn(plugins.consensus().name(), metadata.replica().lackedAbilities());
+        metadata.consensusIs(plugins.consensus().name());
         ConsensusLimits limits = new ConsensusLimits(
                 plugins.consensus().name(),
                 plugins.consensus().supportsLeadAlone(),

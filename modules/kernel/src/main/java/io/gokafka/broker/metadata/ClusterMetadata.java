@@ -27,6 +27,7 @@ import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
+import io.gokafka.broker.config.ConsensusNames;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.partition.Replica;
@@ -73,6 +74,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private volatile boolean hasObjectStore;
+    private volatile String consensusName = "";
     private volatile Life life;
     private volatile Consumer<Throwable> onFault = fault -> {};
     private volatile IndexedImage latest = IndexedImage.EMPTY;
@@ -308,6 +310,18 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     @Override
     public int defaultReplicationFactor() {
         return defaults.replicationFactor();
+    }
+
+    /** Names the broker's consensus plugin, before the first request. */
+    public void consensusIs(String name) {
+        consensusName = name;
+    }
+
+    @Override
+    public void requireUpgradedConsensus(String what) {
+        if (consensusName.equals(ConsensusNames.JGROUPS_RAFT)) {
+            image().level().require(FeatureLevel.JGROUPS_RAFT, what + " with consensus=" + consensusName);
+        }
     }
 
     @Override

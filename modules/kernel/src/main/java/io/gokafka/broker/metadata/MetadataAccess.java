@@ -104,4 +104,12 @@ public interface MetadataAccess {
 
     /** Whether topics may switch tiered storage on while this broker leads the metadata. */
     boolean allowsTiering();
+
+    /**
+     * Throws {@code UNSUPPORTED} while a broker may have an earlier version of the consensus plugin, which lacks restores, links, throttles and
+     * unclean elections.
+     *
+     * @param what is refused, in the plural
+     */
+    void requireUpgradedConsensus(String what);
 }

@@ -28,6 +28,7 @@ record ThrottleHandlers(ClusterMetadata metadata, MetadataLeader leader, long co
     private AlterThrottle.Result alter(AlterThrottle request, RequestContext context) throws InterruptedException {
         if (isLimit(request.send()) || isLimit(request.receive())) {
             consensus.checkThrottles();
+            metadata.requireUpgradedConsensus("throttles");
         }
         try {
             var _ = leader.apply(request, () -> metadata.alterThrottle(request), context);

@@ -77,6 +77,7 @@ final class UncleanElection {
             ClusterImage.Topic topic, Wish request, Optional<List<BrokerId>> chosen, RequestContext context)
             throws InterruptedException {
         consensus.checkLeadsAlone();
+        metadata.requireUpgradedConsensus("unclean elections");
         if (chosen.isEmpty()) {
             return leader.apply(request.toRequest(topic.name(), chosen), () -> askInTurn(topic, request), context);
         }

@@ -77,7 +77,10 @@ public enum FeatureLevel {
     STORES(16, Map.of()),
 
     /** Topics can be protected from deletion, and the cluster can have a name. */
-    GUARDS(17, Map.of());
+    GUARDS(17, Map.of()),
+
+    /** With {@code consensus=jgroups-raft}, all brokers can restore, link, throttle and follow an unclean election. No format changes. */
+    JGROUPS_RAFT(18, Map.of());
 
     /** The highest level that this version knows. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Tells whether a data directory, or another broker, has this broker's consensus. Earlier versions did not name theirs. */
 public final class ConsensusNames {
     /** This plugin came with the first version that names its consensus. */
-    private static final String ALWAYS_NAMED = "jgroups-raft";
+    public static final String JGROUPS_RAFT = "jgroups-raft";
 
     private ConsensusNames() {}
 
@@ -16,7 +16,7 @@ public final class ConsensusNames {
      * @param other empty when the other side does not name its consensus
      */
     public static boolean match(String own, Optional<String> other) {
-        return other.map(own::equals).orElse(!own.equals(ALWAYS_NAMED));
+        return other.map(own::equals).orElse(!own.equals(JGROUPS_RAFT));
     }
 
     /** Why a broker cannot join a cluster. */

@@ -239,6 +239,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
             throw invalid("the backup is of a cluster at feature level " + point.level()
                     + ", and this cluster uses level " + level + ": upgrade the brokers");
         }
+        cluster().kernel().metadata().requireUpgradedConsensus("restores");
         if (cluster().kernel().metadata().replica().lacksProposeAt()) {
             throw invalid(
                     "the cluster's consensus plugin cannot keep offsets: restore into a cluster with consensus=jgroups or jgroups-raft");

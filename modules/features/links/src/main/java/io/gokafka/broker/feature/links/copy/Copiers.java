@@ -233,6 +233,7 @@ public final class Copiers implements PartitionCopies {
 
     @Override
     public void requireSupport() {
+        metadata.requireUpgradedConsensus("links");
         if (metadata.replica().lacksProposeAt()) {
             throw new RequestException(
                     ErrorCode.UNSUPPORTED, Stops.unsupported().message());
