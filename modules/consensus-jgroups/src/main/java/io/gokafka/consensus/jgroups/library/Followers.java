@@ -2,6 +2,7 @@ package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.raft.replica.ThrottledFollowers;
+import io.gokafka.raft.rules.Quorum;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -257,6 +258,12 @@ final class Followers {
         return counts(replica)
                 && feed(replica).match() >= group.raft().termStart()
                 && feed(replica).isAtEnd();
+    }
+
+    /** The index that a majority of the voters has durable, the leader not counted. A leader with a slow disk commits by that index. */
+    long reachedWithoutLeader() {
+        return Quorum.reachedByMajority(
+                log.voters(), voter -> counts(voter) ? feed(voter).match() : 0);
     }
 
     boolean hasAll(BrokerId replica) {

@@ -156,7 +156,9 @@ final class Group {
     void observe() {
         if (leadingTerm != 0 && !(raft.isLeader() && raft.currentTerm() == leadingTerm)) {
             leadingTerm = 0;
-            log.flush();
+            if (log.commitIndex() < log.lastAppended()) {
+                log.flush(); // open proposals may lack only this sync
+            }
             publishCommit();
             proposals.failAppended("leadership was lost before the commit");
             followers.endTerm();

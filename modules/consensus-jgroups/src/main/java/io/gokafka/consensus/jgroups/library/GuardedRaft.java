@@ -111,14 +111,18 @@ final class GuardedRaft extends RAFT {
         termStart = last_appended + 1;
     }
 
-    /** Guard: the library counts a leader's own entries as it appends them. So the commit index waits for this replica's sync. */
+    /** Guard: the library counts a leader's own entries as it appends them. So a commit needs this replica's sync, or a majority without this replica. */
     @Override
     protected RAFT commitLogTo(long index, boolean serializeResponse) {
         counted = Math.max(counted, Math.min(index, last_appended));
-        return super.commitLogTo(Math.min(counted, store.durable()), serializeResponse);
+        long durable = store.durable();
+        if (counted > durable && isLeader()) {
+            durable = Math.max(durable, group.followers().reachedWithoutLeader());
+        }
+        return super.commitLogTo(Math.min(counted, durable), serializeResponse);
     }
 
-    /** Commits the entries that have waited only for this replica's sync. */
+    /** Commits the entries that have waited only for a sync. */
     void commitDurable() {
         if (counted > commit_index) {
             commitLogTo(counted, false);

@@ -94,7 +94,7 @@ final class Proposals {
 
     /** Reports the durable entries, and the entries up to a commit index that is published. */
     void complete(long commitIndex) {
-        while (!unsynced.isEmpty() && unsynced.getFirst().entry().index() <= log.durable()) {
+        while (!unsynced.isEmpty() && unsynced.getFirst().entry().index() <= Math.max(log.durable(), commitIndex)) {
             Appended first = unsynced.removeFirst();
             first.proposal().appended().complete(first.entry());
         }

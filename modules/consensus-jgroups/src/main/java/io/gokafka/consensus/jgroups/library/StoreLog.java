@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The library's {@link Log} on a {@link ReplicaStore}. The command of an entry is a record batch, so records are stored once.
  *
- * <p><b>Durability.</b> The library's calls make nothing durable. {@link #requestSync} and {@link #flush} do. No acknowledgement and
- * no commit passes {@link #durable}. The library logs and forgets some exceptions, so both methods throw the first fault again.
+ * <p><b>Durability.</b> The library's calls make nothing durable. {@link #requestSync} and {@link #flush} do. This replica
+ * counts only up to {@link #durable}. The library logs and forgets some exceptions, so both methods throw the first fault again.
  *
  * <p><b>Threading.</b> For the holder of the group's lock. No thread that calls it is ever interrupted.
  */
@@ -162,6 +162,9 @@ final class StoreLog implements Log {
                     "a snapshot needs an index from " + snapshots.index() + " to the commit index " + commit + ", not "
                             + index,
                     null);
+        }
+        if (index > durable()) {
+            flush(); // a crash must not leave a snapshot beyond the log
         }
         long term = termAt(index);
         return new Snapshot(

@@ -76,6 +76,20 @@ class AdapterTest {
     }
 
     @Test
+    void bothFollowersCommitWithoutTheLeadersSlowDisk() {
+        a.winElection(1);
+        List<Long> commitAtSync = new CopyOnWriteArrayList<>();
+        a.beforeSync = () -> {
+            a.post(ack(B, 1, 2));
+            a.post(ack(C, 1, 2));
+            a.awaitMailbox();
+            commitAtSync.add(a.listener.commitIndex());
+        };
+        a.propose();
+        assertEquals(List.of(2L), commitAtSync);
+    }
+
+    @Test
     void entriesThatArriveDuringASyncAreAcknowledgedAfterTheNextSync() {
         List<Long> acknowledged = new CopyOnWriteArrayList<>();
         a.onSend = message -> {
