@@ -202,7 +202,7 @@ class ReleasedDataIT {
         }
 
         void writeTo(Path archive) throws Exception {
-            // Only the release is told the consensus. This version finds the consensus in the directory.
+            // Only the released broker gets the setting. The new broker reads the consensus from its directory.
             for (TestCluster each : all()) {
                 each.add("retention-time=none", "consensus=" + consensus).use(release.image());
             }
