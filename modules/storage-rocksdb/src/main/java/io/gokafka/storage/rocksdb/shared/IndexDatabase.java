@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -111,6 +112,16 @@ final class IndexDatabase implements AutoCloseable {
                         ByteBuffer.wrap(bytes), "the summary of a file", in -> Decoder.list(in, ChunkSummary::decode)));
     }
 
+    /** The positions in a file's summary of the chunks that the {@code Gatherer} has copied; empty when the file was not gathered. */
+    Optional<BitSet> gathered(int file) {
+        return use(() -> Optional.ofNullable(rocks.get(IndexKeys.gathered(file))))
+                .map(BitSet::valueOf);
+    }
+
+    void markGathered(int file, BitSet chunks) {
+        write(batch -> batch.put(IndexKeys.gathered(file), chunks.toByteArray()));
+    }
+
     /** The segments of which there are chunks, in the order of their keys. */
     List<IndexKeys.SegmentKey> segments() {
         return walk(cursor -> {
@@ -155,6 +166,7 @@ final class IndexDatabase implements AutoCloseable {
             for (int file : removed) {
                 batch.delete(IndexKeys.length(file));
                 batch.delete(IndexKeys.summary(file));
+                batch.delete(IndexKeys.gathered(file));
             }
         });
     }
@@ -179,6 +191,7 @@ final class IndexDatabase implements AutoCloseable {
                 file.chunks().stream().map(ChunkSummary::of).toList();
         batch.put(IndexKeys.summary(file.file()), Encoder.bytesOf(out -> out.putAll(summary, ChunkSummary::encode)));
         batch.put(IndexKeys.length(file.file()), bytesOf(file.length()));
+        batch.delete(IndexKeys.gathered(file.file())); // the keys lead to this file again
     }
 
     void deleteSegments(List<IndexKeys.SegmentKey> segments) {

@@ -13,6 +13,7 @@ import java.util.Arrays;
  * 0,   0,       LENGTH,  file                                 the file's length
  * 0,   0,       SUMMARY, file                                 the file's chunks
  * 0,   0,       SALT,    0                                    the salt of the storage that was indexed
+ * 0,   0,       GATHERED, file                                a bit for each chunk of the summary that has a copy in a moved file
  * </pre>
  */
 final class IndexKeys {
@@ -20,6 +21,7 @@ final class IndexKeys {
     static final byte[] FIRST_LENGTH = key(0, 0, 0, 0);
 
     private static final int PREFIX = 2 * Long.BYTES + 1;
+    private static final int GATHERED = 8;
 
     /** A segment of which the index has chunks. */
     record SegmentKey(long log, long segment) {
@@ -56,6 +58,10 @@ final class IndexKeys {
 
     static byte[] summary(int file) {
         return key(0, 0, 1, file);
+    }
+
+    static byte[] gathered(int file) {
+        return key(0, 0, GATHERED, file);
     }
 
     static long value(byte[] key) {

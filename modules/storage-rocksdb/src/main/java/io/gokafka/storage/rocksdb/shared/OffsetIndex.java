@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -281,6 +282,16 @@ final class OffsetIndex implements AutoCloseable {
             flush(); // from now on, an indexed file that is missing is damage
             beforeRetirement.run();
             files.retire(replaced);
+            return true;
+        });
+    }
+
+    /** Notes which chunks of some files have durable copies. Does nothing when the database was replaced since a generation. */
+    void markGathered(long seen, Map<Integer, BitSet> chunks) {
+        var _ = change(() -> {
+            if (generation == seen) {
+                chunks.forEach(database::markGathered);
+            }
             return true;
         });
     }
