@@ -96,6 +96,14 @@ public interface Storage extends AutoCloseable {
     }
 
     /**
+     * Whether the entries and the snapshots of all logs lie in the same files. Reading one log may then take a read of the disk for each entry, while
+     * snapshots share their syncs. So the broker saves snapshots more often. False by default; never changes.
+     */
+    default boolean sharesFiles() {
+        return false;
+    }
+
+    /**
      * Lets the storage see whether the broker refuses records for want of space. A storage that frees space lazily should then free all that it can.
      *
      * @param isFull never waits, and may be called by any thread

@@ -57,10 +57,10 @@ import io.gokafka.broker.offline.SetAsideFolder;
 import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
+import io.gokafka.broker.partition.ReplayBound;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.partition.TransactionCheck;
-import io.gokafka.broker.partition.UnsavedBytes;
 import io.gokafka.broker.peer.LevelUpgrade;
 import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.peer.Peers;
@@ -290,7 +290,6 @@ final class BrokerCore implements AutoCloseable {
                 space,
                 installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
                 TableBudget.ofHeap(Runtime.getRuntime().maxMemory()),
-                new UnsavedBytes(),
                 installed.appendChecks(),
                 installed.find(TieredReads.class).orElse(TieredReads.NONE));
         services.tables().limits().forEach(installed::addLimit);
@@ -328,6 +327,14 @@ final class BrokerCore implements AutoCloseable {
                             () -> router.isOpen() && metadata.isOfThisLife() && host.hasAll(),
                             space));
         }
+        ReplayBound bound = new ReplayBound(storage.sharesFiles(), System::nanoTime);
+        parts.add(
+                "snapshots",
+                Worker.start(
+                        "snapshots",
+                        ReplayBound.INTERVAL,
+                        () -> bound.pass(
+                                replicas().stream().map(Replica::unsaved).toList())));
         parts.add("retention", new RetentionSchedule(hosted, config.retention().checkInterval()));
         parts.add(
                 "compaction",

@@ -136,6 +136,11 @@ public record GuardedStorage(Storage storage, CutRecords cut, SlowWrites writes,
     }
 
     @Override
+    public boolean sharesFiles() {
+        return storage.sharesFiles();
+    }
+
+    @Override
     public void watchDisk(BooleanSupplier isFull) {
         storage.watchDisk(isFull);
     }

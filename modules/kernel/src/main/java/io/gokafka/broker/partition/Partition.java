@@ -110,13 +110,13 @@ public final class Partition implements HostedPartition, TopicLog {
                     (index, image) -> made[0].replica.saveSnapshot(index, image),
                     () -> made[0].trim.run(),
                     services.background());
-            StateTracker tracker = new StateTracker(
-                    store.log(), store.snapshots(), services.clock(), saver, budget, services.unsaved());
+            StateTracker tracker = new StateTracker(store.log(), store.snapshots(), services.clock(), saver, budget);
             Replica replica = Replica.create(
                     id,
                     SimpleReplicaStore.withLog(
                             store, new ObservedLog(new RollingLog(store.log(), config.effectiveLog()), tracker)),
                     services.freeSpace());
+            replica.setUnsaved(tracker.unsaved());
             LogPins pins = new LogPins(services.freeSpace());
             made[0] = new Observation(replica, tracker, new LogTrim(replica, tracker, pins), pins);
             return made[0];

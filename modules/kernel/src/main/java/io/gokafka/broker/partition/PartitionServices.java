@@ -18,7 +18,6 @@ import java.util.function.Supplier;
  * @param freeSpace whether the disk has space
  * @param transactions asks the coordinators of transactions
  * @param tables bounds the tables of all partitions together
- * @param unsaved counts what a start after a crash would read again
  * @param checks the features' checks of batches
  * @param tiers reads from tiered storage
  */
@@ -30,7 +29,7 @@ public record PartitionServices(
         FreeSpace freeSpace,
         TransactionCheck transactions,
         TableBudget tables,
-        UnsavedBytes unsaved,
+
         AppendCheck checks,
         TieredReads tiers) {
     /** Without features. */
@@ -50,7 +49,6 @@ public record PartitionServices(
                 freeSpace,
                 transactions,
                 tables,
-                new UnsavedBytes(),
                 AppendCheck.NONE,
                 TieredReads.NONE);
     }

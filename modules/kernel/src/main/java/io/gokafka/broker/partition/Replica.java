@@ -66,6 +66,7 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     private volatile @Nullable ReplicaGroup group;
     private volatile Role role = new Role.Follower(0, Optional.empty());
     private volatile long commitIndex;
+    private volatile UnsavedEntries unsaved = new UnsavedEntries(() -> {});
 
     private Replica(LogId id, ReplicaStore store, FreeSpace freeSpace) {
         this.id = id;
@@ -128,6 +129,16 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     @Override
     public PartitionLog log() {
         return store.log();
+    }
+
+    /** Sets the count that the owner of the replica's state keeps. Call this before {@link #open}. */
+    public void setUnsaved(UnsavedEntries count) {
+        unsaved = count;
+    }
+
+    /** The entries after the snapshot. */
+    public UnsavedEntries unsaved() {
+        return unsaved;
     }
 
     /** The stored snapshot. */

@@ -15,14 +15,16 @@ final class SnapshotSchedule {
     /** A snapshot costs a sync. Fewer new and forgotten producers than these are not worth one. */
     private static final int MIN_TURNOVER = 32;
 
+    /** A truncation rebuilds the state from the snapshot, so one partition has a bound beside the {@link ReplayBound}. */
+    private static final long MAX_UNSAVED_BYTES = 64L << 20;
+
     private final SnapshotSaver saver;
-    private final UnsavedBytes.Share unsaved;
-    private int lastImageBytes;
+    private final UnsavedEntries unsaved;
     private boolean wanted;
     private long savedTurnover;
     private @Nullable Image uncommitted;
 
-    SnapshotSchedule(SnapshotSaver saver, UnsavedBytes.Share unsaved) {
+    SnapshotSchedule(SnapshotSaver saver, UnsavedEntries unsaved) {
         this.unsaved = unsaved;
         this.saver = saver;
     }
@@ -39,10 +41,8 @@ final class SnapshotSchedule {
 
     /** Takes an image if one is due. The state has all entries up to the index. */
     void afterAppend(long index, PartitionState state) {
-        if (wanted || (uncommitted == null && unsaved.isSnapshotDue(lastImageBytes))) {
+        if (wanted || (uncommitted == null && unsaved.count().bytes() >= MAX_UNSAVED_BYTES)) {
             uncommitted = image(index, state);
-            lastImageBytes = uncommitted.bytes().length;
-            unsaved.clear();
             wanted = false;
         }
     }
@@ -59,13 +59,14 @@ final class SnapshotSchedule {
     /** Saves a state whose entries, up to the index, are all committed; in the background. */
     void saveCommitted(long index, PartitionState state) {
         wanted = false;
-        unsaved.clear();
         saver.later(image(index, state));
     }
 
     private Image image(long index, PartitionState state) {
         savedTurnover = state.producers().turnover();
-        return new Image(index, state.image());
+        byte[] bytes = state.image();
+        unsaved.saved(bytes.length);
+        return new Image(index, bytes);
     }
 
     /**
@@ -81,9 +82,9 @@ final class SnapshotSchedule {
         uncommitted = null;
     }
 
-    /** Bytes and producers count from now: the state was restored from the last snapshot, or the partition is closed. */
-    void forgetBytes() {
+    /** Entries and producers count from now: the state was restored from a snapshot of this size. */
+    void restored(int stateBytes) {
         savedTurnover = 0;
-        unsaved.clear();
+        unsaved.saved(stateBytes);
     }
 }

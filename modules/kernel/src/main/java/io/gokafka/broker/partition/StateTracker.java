@@ -45,6 +45,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     private final InstantSource clock;
     private final SnapshotSaver saver;
     private final SnapshotSchedule schedule;
+    private final UnsavedEntries unsaved = new UnsavedEntries(this::saveSoon);
     private final TableBudget.Share budget;
     private volatile long compactedAwayBelow;
     private long seenIndex;
@@ -57,7 +58,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     /** Creates a tracker whose tables count in no broker's budget. */
     StateTracker(PartitionLog log, SnapshotStore snapshots, InstantSource clock, SnapshotSaver saver) {
-        this(log, snapshots, clock, saver, TableBudget.unbounded().share(), new UnsavedBytes());
+        this(log, snapshots, clock, saver, TableBudget.unbounded().share());
     }
 
     /** Creates a tracker, and reads the log. {@code budget} counts the sizes of the tables. */
@@ -66,21 +67,19 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
             SnapshotStore snapshots,
             InstantSource clock,
             SnapshotSaver saver,
-            TableBudget.Share budget,
-            UnsavedBytes unsaved) {
+            TableBudget.Share budget) {
         this.budget = budget;
         this.log = log;
         this.snapshots = snapshots;
         this.clock = clock;
         this.state = new PartitionState(clock);
         this.saver = saver;
-        this.schedule = new SnapshotSchedule(saver, unsaved.share());
-        try {
-            rebuild();
-        } catch (RuntimeException e) {
-            schedule.forgetBytes();
-            throw e;
-        }
+        this.schedule = new SnapshotSchedule(saver, unsaved);
+        rebuild();
+    }
+
+    UnsavedEntries unsaved() {
+        return unsaved;
     }
 
     /** The producers, in step with everything appended. */
@@ -325,7 +324,6 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
     /** Takes the partition out of the broker's counts. The log gets no more appends. */
     synchronized void release() {
         budget.close();
-        schedule.forgetBytes();
     }
 
     private boolean isAllCommitted(long committed) {
@@ -379,14 +377,15 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
         rebuilding = true;
         Optional<Snapshot> snapshot = snapshots.load();
         state = new PartitionState(clock);
-        state.restore(snapshot.map(Snapshot::state).orElse(new byte[0]));
+        byte[] saved = snapshot.map(Snapshot::state).orElse(new byte[0]);
+        state.restore(saved);
         budget.setProducers(state.producers());
         positions.forgetUncommitted();
         positions.restored(state);
         LogBounds bounds = log.bounds();
         seenIndex =
                 Math.max(bounds.firstIndex() - 1, snapshot.map(Snapshot::index).orElse(0L));
-        schedule.forgetBytes();
+        schedule.restored(saved.length);
         while (seenIndex < bounds.lastIndex()) {
             scan(bounds.lastIndex());
             countTables();

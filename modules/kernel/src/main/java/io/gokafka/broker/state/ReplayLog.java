@@ -10,6 +10,7 @@ import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.partition.Replica;
+import io.gokafka.broker.partition.UnsavedEntries;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,7 +56,13 @@ public final class ReplayLog {
         return replica.snapshot();
     }
 
-    void snapshotTaken(long index) {
+    /** Sets what the broker calls, on any thread, when the broker wants a {@linkplain #saveEarly snapshot}. */
+    void onSnapshotRequest(Runnable request) {
+        replica.setUnsaved(new UnsavedEntries(request));
+    }
+
+    void snapshotTaken(long index, int stateBytes) {
+        replica.unsaved().saved(stateBytes);
         snapshotIndex = index;
         bytesSinceSnapshot = 0;
         snapshotTime = replayedTime;
@@ -98,6 +105,7 @@ public final class ReplayLog {
                 snapshotTime = snapshotTime == NO_TIME ? replayedTime : snapshotTime;
             }
             index += batch.entries();
+            replica.unsaved().add(batch.sizeInBytes());
         }
         if (index < from) {
             throw new IllegalStateException("committed entry " + from + " of " + name() + " is not in its log");
@@ -123,11 +131,25 @@ public final class ReplayLog {
             var _ = replica.saveSnapshot(appliedIndex, image); // a replica that has failed needs none
             // A replica that lacks entries from before an old snapshot is not just a little behind.
             long firstKept = Math.max(appliedIndex - ENTRIES_KEPT, isSnapshotOld() ? snapshotIndex : 0);
-            snapshotTaken(appliedIndex);
+            snapshotTaken(appliedIndex, image.length);
             replica.dropPrefix(Math.max(1, firstKept));
         } catch (ConsensusException e) {
-            LOG.log(Level.INFO, "no snapshot of {0} at index {1}: {2}", name(), appliedIndex, e.getMessage());
+            logRefusal(appliedIndex, e);
         }
+    }
+
+    /** Saves a snapshot that only shortens the next start. The log keeps its entries, for replicas that are behind. */
+    void saveEarly(long appliedIndex, byte[] image) {
+        replica.unsaved().saved(image.length);
+        try {
+            var _ = replica.saveSnapshot(appliedIndex, image);
+        } catch (ConsensusException e) {
+            logRefusal(appliedIndex, e);
+        }
+    }
+
+    private void logRefusal(long index, ConsensusException refusal) {
+        LOG.log(Level.INFO, "no snapshot of {0} at index {1}: {2}", name(), index, refusal.getMessage());
     }
 
     void fail(Throwable fault) {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -38,6 +39,7 @@ public final class StateMachine<S extends ReplicatedState>
     private final InstantSource clock;
     private final ObjLongConsumer<S> onApplied;
     private final Mailbox mailbox;
+    private final AtomicBoolean isSaveQueued = new AtomicBoolean();
     private final AtomicLong commitIndex = new AtomicLong();
     private final Map<String, Queue<Operation<?>>> busyKeys = new HashMap<>();
     private final TreeMap<Long, List<Operation<?>>> awaitingReplay = new TreeMap<>();
@@ -70,6 +72,7 @@ public final class StateMachine<S extends ReplicatedState>
     public static <S extends ReplicatedState> StateMachine<S> start(
             S state, ReplayLog log, InstantSource clock, String name, ObjLongConsumer<S> onApplied) {
         StateMachine<S> machine = new StateMachine<>(state, log, clock, name, onApplied);
+        log.onSnapshotRequest(machine::saveSoon);
         log.snapshot().ifPresent(machine::restore);
         machine.mailbox.start();
         return machine;
@@ -167,6 +170,15 @@ public final class StateMachine<S extends ReplicatedState>
         end();
     }
 
+    private void saveSoon() {
+        if (!isSaveQueued.getAndSet(true)) {
+            mailbox.post(() -> {
+                log.saveEarly(appliedIndex, state.image());
+                isSaveQueued.set(false);
+            });
+        }
+    }
+
     private void fault(Throwable why) {
         leaderReady = false;
         log.fail(why);
@@ -182,7 +194,7 @@ public final class StateMachine<S extends ReplicatedState>
     private void restore(Snapshot snapshot) {
         state.restore(snapshot.state());
         appliedIndex = snapshot.index();
-        log.snapshotTaken(appliedIndex);
+        log.snapshotTaken(appliedIndex, snapshot.state().length);
         onApplied.accept(state, appliedIndex);
     }
 

@@ -101,7 +101,6 @@ final class PartitionWorld implements AutoCloseable {
                 freeSpace,
                 transactions,
                 tables,
-                new UnsavedBytes(),
                 schemas,
                 TieredReads.NONE);
         this.disk = disk;

@@ -49,12 +49,7 @@ final class ProducerBudgetTest {
                 () -> {},
                 Background.threads());
         return new StateTracker(
-                store.log(),
-                store.snapshots(),
-                InstantSource.fixed(Instant.ofEpochMilli(NOW)),
-                saver,
-                tables.share(),
-                new UnsavedBytes());
+                store.log(), store.snapshots(), InstantSource.fixed(Instant.ofEpochMilli(NOW)), saver, tables.share());
     }
 
     @Test

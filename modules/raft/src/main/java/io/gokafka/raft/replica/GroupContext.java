@@ -4,8 +4,10 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Snapshot;
 import io.gokafka.raft.RaftSettings;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -46,9 +48,9 @@ record GroupContext(
     static GroupContext open(
             ReplicaOptions options, Mailbox mailbox, GroupTransport transport, BooleanSupplier tick, Runnable publish) {
         ReplicaStore store = options.store();
-        LogVoters logVoters = new LogVoters(options.spec(), store.log(), store.snapshots());
+        Optional<Snapshot> snapshot = store.snapshots().load();
         LogState logState =
-                new LogState(store.log(), logVoters, store.snapshots().load());
+                new LogState(store.log(), new LogVoters(options.spec(), store.log(), store.snapshots()), snapshot);
         Proposals proposals = new Proposals();
         LongConsumer onDurable = index -> durableUpTo(index, logState, proposals);
         return new GroupContext(
@@ -60,7 +62,7 @@ record GroupContext(
                 new Peers(options.self(), transport, logState),
                 proposals,
                 new LogSyncer(store.log(), options.durability(), mailbox, options.syncs(), onDurable),
-                new Snapshots(store.snapshots()),
+                new Snapshots(store.snapshots(), snapshot),
                 new Ticker(options.timers(), mailbox, tick),
                 publish);
     }

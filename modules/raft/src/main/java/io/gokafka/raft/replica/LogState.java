@@ -3,7 +3,6 @@ package io.gokafka.raft.replica;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
@@ -47,7 +46,7 @@ final class LogState implements AppendCheck.LogView {
         durable = bounds.durableIndex();
         commit = committedAtStart(snapshot);
         highWatermark = nextOffsetOf(commit);
-        voters = logVoters.latest();
+        voters = logVoters.latest(snapshot);
     }
 
     /** Notes that the log has durable all entries that the leader had committed when this replica began to follow. */
@@ -214,8 +213,9 @@ final class LogState implements AppendCheck.LogView {
         if (index == bounds.firstIndex() - 1) {
             return bounds.startOffset();
         }
-        return log.entryAtIndex(index)
-                .map(EntryPosition::nextOffset)
+        // The next entry tells the same, and a start needs no entry that the snapshot covers.
+        return log.entryAtIndex(index + 1)
+                .map(next -> next.index() > index ? next.baseOffset() : next.nextOffset())
                 .orElseThrow(() -> new InvariantBroken("the log has no entry at index " + index));
     }
 }

@@ -15,26 +15,38 @@ import java.util.Optional;
 
 /**
  * Finds the voters of a log. The first entry of each term names the voters, and a change of voters begins a new term. So one read is enough for a log
- * of any length. When that entry was dropped, the snapshot is of the same term and names the voters.
+ * of any length. A snapshot of the same term names the voters too. The snapshot comes first, because that entry may be very old, or dropped.
  */
 public record LogVoters(GroupSpec spec, PartitionLog log, SnapshotStore snapshots) {
     /** The voters at the end of the log. */
     public List<BrokerId> latest() {
-        Optional<Snapshot> snapshot = snapshots.load();
+        return latest(snapshots.load());
+    }
+
+    List<BrokerId> latest(Optional<Snapshot> snapshot) {
         List<TermStart> terms = log.terms();
         long lastTerm = log.bounds().lastTerm();
         boolean logIsNewer = snapshot.isEmpty() || snapshot.get().term() <= lastTerm;
-        return logIsNewer && !terms.isEmpty() ? ofTerm(terms.getLast().term()) : ofSnapshot(snapshot);
+        return logIsNewer && !terms.isEmpty() ? ofTerm(terms.getLast().term(), snapshot) : ofSnapshot(snapshot);
     }
 
     /** The voters of a term that has an entry in the log. */
     public List<BrokerId> ofTerm(long term) {
+        return ofTerm(term, snapshots.load());
+    }
+
+    private List<BrokerId> ofTerm(long term, Optional<Snapshot> snapshot) {
+        if (snapshot.isPresent()
+                && snapshot.get().term() == term
+                && !snapshot.get().voters().isEmpty()) {
+            return snapshot.get().voters();
+        }
         long firstIndex = log.bounds().firstIndex();
         return log.terms().stream()
                 .filter(t -> t.term() == term && t.index() >= firstIndex)
                 .findFirst()
                 .flatMap(t -> inEntry(t.index()))
-                .orElseGet(() -> ofSnapshot(snapshots.load()));
+                .orElseGet(() -> ofSnapshot(snapshot));
     }
 
     private List<BrokerId> ofSnapshot(Optional<Snapshot> snapshot) {

@@ -3,6 +3,7 @@ package io.gokafka.raft.replica;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.SnapshotStore;
+import java.util.Optional;
 
 /** Replaces a replica's snapshot only by one that is no older, whether the broker or a leader made it. Safe for several threads. */
 public final class Snapshots {
@@ -10,8 +11,12 @@ public final class Snapshots {
     private long index;
 
     public Snapshots(SnapshotStore store) {
+        this(store, store.load());
+    }
+
+    Snapshots(SnapshotStore store, Optional<Snapshot> stored) {
         this.store = store;
-        index = store.load().map(Snapshot::index).orElse(0L);
+        index = stored.map(Snapshot::index).orElse(0L);
     }
 
     /** Index of the stored snapshot, 0 when there is none. */

@@ -64,6 +64,11 @@ record FaultyStorage(Storage storage, FaultyDisk disk) implements Storage {
     }
 
     @Override
+    public boolean sharesFiles() {
+        return storage.sharesFiles();
+    }
+
+    @Override
     public void watchDisk(BooleanSupplier isFull) {
         storage.watchDisk(isFull);
     }

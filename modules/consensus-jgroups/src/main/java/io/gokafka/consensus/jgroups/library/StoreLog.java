@@ -7,6 +7,7 @@ import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.VotersEntry;
 import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogBounds;
@@ -133,7 +134,9 @@ final class StoreLog implements Log {
         if (index == bounds.firstIndex() - 1) {
             return bounds.startOffset();
         }
-        return log.entryAtIndex(index).orElseThrow().nextOffset();
+        // The next entry tells the same, and a start needs no entry that the snapshot covers.
+        EntryPosition next = log.entryAtIndex(index + 1).orElseThrow();
+        return next.index() > index ? next.baseOffset() : next.nextOffset();
     }
 
     /** The offset after the last committed entry. */

@@ -71,7 +71,8 @@ final class LogWriter {
 
     long snapshot(StoredLog log, byte[] encoded) {
         Frame frame = Frame.of(FrameType.SNAPSHOT, log.image().number(), encoded);
-        return release(frame, place -> log.publish(image -> image.withSnapshot(place, frame.header(0))));
+        // Snapshots are frequent, and the few bytes that they free can wait for the next survey.
+        return append(frame, place -> log.publish(image -> image.withSnapshot(place, frame.header(0))));
     }
 
     /** Completes the active file, so that its space can be freed. */

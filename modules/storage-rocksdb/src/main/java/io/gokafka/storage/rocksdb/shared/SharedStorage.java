@@ -193,6 +193,11 @@ public final class SharedStorage implements Storage {
     }
 
     @Override
+    public boolean sharesFiles() {
+        return true;
+    }
+
+    @Override
     public void watchDisk(BooleanSupplier isFull) {
         options.watch().watchDisk(isFull);
     }

@@ -1,0 +1,144 @@
+package io.gokafka.broker.partition;
+
+import io.gokafka.broker.partition.UnsavedEntries.Count;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Bounds what a start after a crash reads, for the whole broker, by asking replicas for snapshots. In a shared log, each unsaved entry may cost a
+ * read of the disk. So the bound is on the entries' distance from the log's end, on their number, and on their age.
+ *
+ * <p>Threading: for one thread, which calls {@link #pass} at each {@link #INTERVAL}. The snapshots of one pass share their syncs.
+ */
+public final class ReplayBound {
+    /** The time between two passes. */
+    public static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /** An entry is saved when the broker has appended so many bytes after the entry. */
+    static final long MAX_DISTANCE = 640L << 20;
+
+    static final int MAX_ENTRIES = 20_000;
+    static final Duration MAX_AGE = Duration.ofMinutes(5);
+
+    /** A snapshot costs about as much as one or two appends. After so many entries that cost does not show, so a shorter age holds. */
+    private static final int MANY_ENTRIES = 128;
+
+    private static final Duration MAX_AGE_OF_MANY = Duration.ofSeconds(10);
+
+    /** Limits the snapshots for number and age. Entries that come faster lie close together, in files that a start reads anyway. */
+    static final int MAX_SNAPSHOTS_OF_A_PASS = 256;
+
+    /** The snapshots for distance add at most a sixteenth to the bytes that are written. */
+    private static final int BYTES_FOR_A_BYTE_OF_STATE = 16;
+
+    /** The snapshots for number and age may be this large, and larger by {@link #STATE_BYTES_FOR_AN_ENTRY} for each entry. */
+    private static final int SMALL_STATE_BYTES = 4 << 10;
+
+    private static final int STATE_BYTES_FOR_AN_ENTRY = 128;
+
+    /** A log with files of its own is read in large pieces, and its snapshot takes syncs of its own. */
+    private static final long MIN_BYTES_IN_OWN_FILES = 8L << 20;
+
+    /** A replica as of the last pass. The position and the time are those of the oldest unsaved entry. */
+    private static final class Watched {
+        Count count = new Count(0, 0, 0, 0);
+        long position;
+        long nanos;
+        long lastPass;
+        boolean isDue;
+    }
+
+    private final boolean sharesFiles;
+    private final LongSupplier nanos;
+    private final Map<UnsavedEntries, Watched> watched = new HashMap<>();
+
+    /** The bytes that all replicas have appended. */
+    private long position;
+
+    private long passes;
+
+    /**
+     * Creates a bound that has seen no entries yet.
+     *
+     * @param sharesFiles see {@link io.gokafka.api.storage.Storage#sharesFiles}
+     * @param nanos a monotonic clock
+     */
+    public ReplayBound(boolean sharesFiles, LongSupplier nanos) {
+        this.sharesFiles = sharesFiles;
+        this.nanos = nanos;
+    }
+
+    /** Asks for the snapshots that are due among all open replicas. */
+    public void pass(List<UnsavedEntries> replicas) {
+        long now = nanos.getAsLong();
+        update(replicas, now);
+        chooseDistant(undecided());
+        if (sharesFiles) {
+            chooseByNumberAndAge(undecided(), now);
+        }
+        watched.forEach((replica, seen) -> {
+            if (seen.isDue) {
+                replica.requestSnapshot();
+            }
+        });
+    }
+
+    private void update(List<UnsavedEntries> replicas, long now) {
+        long before = position;
+        passes++;
+        for (UnsavedEntries replica : replicas) {
+            Watched seen = watched.computeIfAbsent(replica, _ -> new Watched());
+            Count count = replica.count();
+            if (seen.count.entries() == 0 || seen.count.savedBytes() != count.savedBytes()) {
+                seen.position = before;
+                seen.nanos = now;
+                seen.isDue = false;
+            }
+            position += count.totalBytes() - seen.count.totalBytes();
+            seen.count = count;
+            seen.lastPass = passes;
+        }
+        watched.values().removeIf(seen -> seen.lastPass != passes);
+    }
+
+    /** A replica without a leader cannot save. Such a replica stays due, and takes no other replica's turn. */
+    private List<Watched> undecided() {
+        return watched.values().stream()
+                .filter(seen -> seen.count.entries() > 0 && !seen.isDue)
+                .toList();
+    }
+
+    private void chooseDistant(List<Watched> unsaved) {
+        long states =
+                unsaved.stream().mapToLong(seen -> seen.count.stateBytes()).sum();
+        long distance = Math.max(MAX_DISTANCE, BYTES_FOR_A_BYTE_OF_STATE * states);
+        for (Watched seen : unsaved) {
+            seen.isDue = position - seen.position >= distance
+                    && (sharesFiles || seen.count.bytes() >= MIN_BYTES_IN_OWN_FILES);
+        }
+    }
+
+    /** The replicas with the most entries come first, because their snapshots spare the most reads. */
+    private static void chooseByNumberAndAge(List<Watched> unsaved, long now) {
+        List<Watched> worthSaving = unsaved.stream()
+                .filter(seen ->
+                        seen.count.stateBytes() <= SMALL_STATE_BYTES + STATE_BYTES_FOR_AN_ENTRY * seen.count.entries())
+                .sorted(Comparator.comparingLong(seen -> -seen.count.entries()))
+                .toList();
+        long entries =
+                worthSaving.stream().mapToLong(seen -> seen.count.entries()).sum();
+        int chosen = 0;
+        for (Watched seen : worthSaving) {
+            Duration maxAge = seen.count.entries() >= MANY_ENTRIES ? MAX_AGE_OF_MANY : MAX_AGE;
+            if (chosen < MAX_SNAPSHOTS_OF_A_PASS && (entries > MAX_ENTRIES || now - seen.nanos >= maxAge.toNanos())) {
+                seen.isDue = true;
+                entries -= seen.count.entries();
+                chosen++;
+            }
+        }
+    }
+}
