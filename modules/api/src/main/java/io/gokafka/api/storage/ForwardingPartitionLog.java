@@ -3,6 +3,7 @@ package io.gokafka.api.storage;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * A log that hands every call to another: for logs that do something more at some of the calls. {@link #beginSharedSync} is not handed
@@ -111,5 +112,10 @@ public abstract class ForwardingPartitionLog implements PartitionLog {
     @Override
     public void noteCompacted(long index) {
         target.noteCompacted(index);
+    }
+
+    @Override
+    public void expectDrops(LongSupplier expiringBelow) {
+        target.expectDrops(expiringBelow);
     }
 }

@@ -3,6 +3,7 @@ package io.gokafka.api.storage;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * The log of one replica: the Raft log and the commit log in one. An entry is a {@link io.gokafka.api.record.RecordBatch
@@ -151,6 +152,15 @@ public interface PartitionLog {
      * @throws IllegalArgumentException when it is beyond that; nothing is changed then
      */
     void dropPrefix(long firstIndex);
+
+    /**
+     * Tells the log how to find out which entries retention will probably drop soon. A storage that copies entries to free space can then wait for
+     * those entries to go. The hint is not stored, allows no deletion, and is ignored by default. Any thread may call this method.
+     *
+     * @param expiringBelow gives the index below which the entries have used up half of their retention; 0 when no entry has. The supplier reads this
+     *     log, so the storage calls the supplier without its locks, on any thread. The supplier may throw {@link StorageException}
+     */
+    default void expectDrops(LongSupplier expiringBelow) {}
 
     /**
      * Empties the log and lets it begin elsewhere: for a replica that is so far behind that what it has is no use.

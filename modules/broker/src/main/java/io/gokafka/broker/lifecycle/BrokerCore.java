@@ -16,6 +16,7 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
 import io.gokafka.broker.config.LimitKeys;
+import io.gokafka.broker.config.RetentionKeys;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.datadir.LostBrokers;
@@ -341,7 +342,8 @@ final class BrokerCore implements AutoCloseable {
                 new CompactionSchedule(
                         hosted,
                         config.retention().checkInterval(),
-                        config.retention().compactionMemory()));
+                        config.retention().compactionMemory(),
+                        plugins.settings().get(RetentionKeys.COMPACTION_RATE)));
     }
 
     private void startDiskJobs(KernelServices kernel, StatusView status, PartitionHost host, RunningBroker running) {

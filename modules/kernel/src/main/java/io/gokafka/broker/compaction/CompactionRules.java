@@ -51,6 +51,15 @@ final class CompactionRules implements EntryFilter {
         this.aborted = aborted;
     }
 
+    /** Returns an action that takes the rules back to this place in the log, so that the rules can be asked about the next batches again. */
+    Runnable savepoint() {
+        Set<Long> saved = Set.copyOf(unfinished);
+        return () -> {
+            unfinished.clear();
+            unfinished.addAll(saved);
+        };
+    }
+
     @Override
     public Optional<RecordBatch> keep(RecordBatch batch) {
         if (!batch.isTransactional()) {

@@ -6,17 +6,20 @@ import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryRun;
+import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compacts one log, in rounds. A round reads what was not compacted yet, as much as there is memory to remember the keys of; then it
- * rewrites the log from its start to there, and notes that. It can be cut short anywhere: what it has rewritten by then is right, and
+ * rewrites the segments up to there that lose records, and notes that. It can be cut short anywhere: what it has rewritten by then is right, and
  * the next round begins where the last one was noted.
  *
  * <p>What comes of it does not depend on how many rounds there are, for a record goes only when a later one of its key is there or its
@@ -41,8 +44,9 @@ public final class LogCleaner {
      * @param keyBytes memory for the keys of a round
      * @param segmentBytes segments that are not more than this together become one
      * @param disk whether so many bytes may be written beside what is there
+     * @param rate of the reads and writes
      */
-    public record Limits(long keyBytes, long segmentBytes, LongPredicate disk) {}
+    public record Limits(long keyBytes, long segmentBytes, LongPredicate disk, CompactionRate rate) {}
 
     /** It was told to stop. */
     private static final class Stopped extends RuntimeException {
@@ -107,6 +111,37 @@ public final class LogCleaner {
         }
     }
 
+    private EntryRun read(long fromIndex, long toIndex) {
+        EntryRun run = EntryRun.read(log, fromIndex, toIndex, READ_BYTES);
+        limits.rate().take(run.bytes().remaining(), stopped);
+        return run;
+    }
+
+    private static void verify(RecordBatch batch) {
+        if (!batch.crcMatches()) {
+            throw new CorruptLogException("entry with " + batch + " is damaged: its checksum is wrong");
+        }
+    }
+
+    /** Whether the rules remove anything from some entries. Reads only up to the first such entry. */
+    private boolean changesAny(CompactionRules rules, long fromIndex, long toIndex) {
+        for (long index = fromIndex; index <= toIndex; ) {
+            EntryRun run = read(index, toIndex);
+            if (run.isEmpty()) {
+                throw new Stopped(); // the log was cut meanwhile
+            }
+            for (RecordBatch batch : run.batches()) {
+                checkStopped();
+                verify(batch);
+                if (batch.takesOffsets() && !batch.isHole() && rules.keep(batch).orElse(null) != batch) {
+                    return true;
+                }
+            }
+            index = run.nextIndex();
+        }
+        return false;
+    }
+
     /** What one round knows. */
     private final class Round {
         private final CompactionMark mark;
@@ -139,7 +174,7 @@ public final class LogCleaner {
             lastIndex = Math.max(log.bounds().firstIndex(), Math.min(firstProducer, firstDirty)) - 1;
             boolean hasRoom = true;
             while (hasRoom && lastIndex < toIndex) {
-                EntryRun run = EntryRun.read(log, lastIndex + 1, toIndex, READ_BYTES);
+                EntryRun run = read(lastIndex + 1, toIndex);
                 lastIndex = run.firstIndex() - 1;
                 for (RecordBatch batch : run.batches()) {
                     checkStopped();
@@ -155,9 +190,7 @@ public final class LogCleaner {
 
         /** Returns false when there is no room for its keys: then the round ends before it. */
         private boolean survey(RecordBatch batch, boolean dirty) {
-            if (!batch.crcMatches()) {
-                throw new CorruptLogException("entry with " + batch + " is damaged: its checksum is wrong");
-            }
+            verify(batch);
             if (dirty && hasKeys(batch) && !noteKeys(batch)) {
                 return false;
             }
@@ -207,14 +240,39 @@ public final class LogCleaner {
             log.noteCompacted(lastIndex);
         }
 
+        /** Looks for the first change before anything is written. */
         private void rewrite(SegmentGroups.Group group, CompactionRules rules) {
+            List<LogSegment> segments = group.segments();
+            List<Runnable> savepoints = new ArrayList<>();
+            int unchanged = 0;
+            for (LogSegment segment : segments) {
+                savepoints.add(rules.savepoint());
+                if (changesAny(rules, segment.firstIndex(), group.lastIndexOf(unchanged))) {
+                    break;
+                }
+                unchanged++;
+            }
+            int first = group.firstToRewrite(unchanged);
+            if (first < segments.size()) {
+                savepoints.get(first).run();
+                rewrite(group, segments.get(first).firstIndex(), rules);
+            }
+        }
+
+        private void rewrite(SegmentGroups.Group group, long fromIndex, CompactionRules rules) {
             if (!limits.disk().test(group.bytes())) {
                 throw new Stopped(); // somebody else has used the space meanwhile
             }
             try {
-                var _ = log.rewrite(group.firstIndex(), group.lastIndex(), batch -> {
+                var _ = log.rewrite(fromIndex, group.lastIndex(), batch -> {
                     checkStopped();
-                    return rules.keep(batch);
+                    Optional<RecordBatch> left = rules.keep(batch);
+                    limits.rate()
+                            .take(
+                                    (long) batch.sizeInBytes()
+                                            + left.map(RecordBatch::sizeInBytes).orElse(0),
+                                    stopped);
+                    return left;
                 });
             } catch (IllegalArgumentException e) {
                 if (groups(lastIndex).contains(group)) {

@@ -6,16 +6,44 @@ import java.util.List;
 
 /** Says which segments become one when they are rewritten: neighbours that are not more than one together. Pure. */
 final class SegmentGroups {
+    /** So many small segments become one although they lose nothing. Else their number would grow without end. */
+    static final int MANY_SEGMENTS = 32;
+
     private SegmentGroups() {}
 
     /**
      * Segments that are rewritten together.
      *
-     * @param firstIndex index of the first entry
-     * @param lastIndex index of the last one
-     * @param bytes that they have now; what is written in their place is not more
+     * @param segments oldest first
+     * @param lastIndex index of the last entry
      */
-    record Group(long firstIndex, long lastIndex, long bytes) {}
+    record Group(List<LogSegment> segments, long lastIndex) {
+        /** What is written in the segments' place is not more. */
+        long bytes() {
+            return segments.stream().mapToLong(LogSegment::sizeInBytes).sum();
+        }
+
+        long lastIndexOf(int segment) {
+            return segment + 1 < segments.size() ? segments.get(segment + 1).firstIndex() - 1 : lastIndex;
+        }
+
+        /**
+         * The segment at which the rewrite begins; the number of segments when nothing is written. Of many unchanged segments, a segment that is
+         * larger than all later segments together stays. So merging copies a record only a few times.
+         *
+         * @param unchanged how many segments at the group's start lose nothing
+         */
+        int firstToRewrite(int unchanged) {
+            if (unchanged < MANY_SEGMENTS) {
+                return unchanged;
+            }
+            int first = 0;
+            for (long rest = bytes(); first < unchanged && segments.get(first).sizeInBytes() > rest / 2; first++) {
+                rest -= segments.get(first).sizeInBytes();
+            }
+            return first;
+        }
+    }
 
     /**
      * The groups, oldest first: in that order they must be rewritten, so that a tombstone does not go before what it deletes.
@@ -35,10 +63,11 @@ final class SegmentGroups {
             long lastIndex = segments.get(i + 1).firstIndex() - 1;
             bytes += segment.sizeInBytes();
             if (groups.isEmpty() || bytes > maxBytes) {
-                groups.add(new Group(segment.firstIndex(), lastIndex, segment.sizeInBytes()));
+                groups.add(new Group(segments.subList(i, i + 1), lastIndex));
                 bytes = segment.sizeInBytes();
             } else {
-                groups.add(new Group(groups.removeLast().firstIndex(), lastIndex, bytes));
+                groups.add(new Group(
+                        segments.subList(i - groups.removeLast().segments().size(), i + 1), lastIndex));
             }
         }
         return groups;

@@ -4,6 +4,7 @@ import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.storage.StorageException;
+import io.gokafka.broker.compaction.CompactionRate;
 import io.gokafka.broker.config.BrokerConfig.CheckIntervals;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
@@ -34,6 +35,7 @@ public final class CompactionSchedule implements AutoCloseable {
     private final CompactionLook look;
     private final Duration interval;
     private final MemoryBudget keys;
+    private final CompactionRate rate;
     private final ReentrantLock passing = new ReentrantLock();
     private final Worker worker;
     private List<Partition> changed = List.of();
@@ -46,8 +48,10 @@ public final class CompactionSchedule implements AutoCloseable {
      *
      * @param intervals the shorter of the two intervals is used
      * @param keyBytes memory for the keys of a log
+     * @param bytesPerSecond the most that all compactions read and write together; at least 1
      */
-    public CompactionSchedule(HostedPartitions hosted, CheckIntervals intervals, long keyBytes) {
+    public CompactionSchedule(HostedPartitions hosted, CheckIntervals intervals, long keyBytes, long bytesPerSecond) {
+        this.rate = CompactionRate.of(bytesPerSecond);
         this.hosted = hosted;
         this.look = new CompactionLook(hosted);
         this.interval = shorter(intervals.compaction(), intervals.retention());
@@ -114,7 +118,7 @@ public final class CompactionSchedule implements AutoCloseable {
     /** A round that fails or waits for disk space loses no data, and is tried again in the next pass. */
     private boolean compact(Partition partition) {
         try (var _ = keys.reserveAnyway(keys.limit())) {
-            return partition.compact(keys.limit(), () -> closed);
+            return partition.compact(keys.limit(), rate, () -> closed);
         } catch (ConsensusException | StorageException e) {
             LOG.log(
                     Level.WARNING,

@@ -15,6 +15,7 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.compaction.CompactionHistory;
 import io.gokafka.broker.compaction.CompactionPolicy;
+import io.gokafka.broker.compaction.CompactionRate;
 import io.gokafka.broker.compaction.LogCleaner;
 import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
@@ -185,7 +186,7 @@ final class Compaction {
      * @param keyBytes memory for keys
      * @throws io.gokafka.api.storage.StorageException when reading or writing fails; the round can be tried again
      */
-    boolean clean(long keyBytes, long segmentBytes, BooleanSupplier stopped) {
+    boolean clean(long keyBytes, long segmentBytes, CompactionRate rate, BooleanSupplier stopped) {
         cleaning.lock();
         try {
             long to = closed ? NOTHING : target();
@@ -197,7 +198,7 @@ final class Compaction {
             long before = log.sizeInBytes();
             LogCleaner cleaner = new LogCleaner(
                     log,
-                    new LogCleaner.Limits(keyBytes, segmentBytes, this::leavesReserve),
+                    new LogCleaner.Limits(keyBytes, segmentBytes, this::leavesReserve, rate),
                     () -> closed
                             || stopped.getAsBoolean()
                             || !pins.allowCompactionTo(mark)

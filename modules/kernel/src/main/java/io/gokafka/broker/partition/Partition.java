@@ -13,6 +13,7 @@ import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
+import io.gokafka.broker.compaction.CompactionRate;
 import io.gokafka.broker.topic.TopicConfig;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +82,11 @@ public final class Partition implements HostedPartition, TopicLog {
         try {
             Observation observation = Observation.of(id, store, config, services, budget);
             observation.replica.addListener(observation.tracker);
-            return new Partition(name, observation, config, services, storage.canCompact());
+            Partition partition = new Partition(name, observation, config, services, storage.canCompact());
+            store.log()
+                    .expectDrops(() -> ExpiringEntries.below(
+                            store.log(), partition.config, services.clock().millis()));
+            return partition;
         } catch (RuntimeException e) {
             budget.close();
             store.close();
@@ -318,7 +323,12 @@ public final class Partition implements HostedPartition, TopicLog {
      * @throws io.gokafka.api.storage.StorageException when the round fails; no data is lost
      */
     public boolean compact(long keyBytes, BooleanSupplier stopped) {
-        return compaction.clean(keyBytes, config.log().segmentBytes(), stopped);
+        return compact(keyBytes, CompactionRate.unlimited(), stopped);
+    }
+
+    /** The same at a limited rate of reads and writes. */
+    public boolean compact(long keyBytes, CompactionRate rate, BooleanSupplier stopped) {
+        return compaction.clean(keyBytes, config.log().segmentBytes(), rate, stopped);
     }
 
     /** Saves the partition's state for the next start, and closes the replica. */

@@ -84,7 +84,8 @@ record CompactedLog(PartitionLog log, Map<Long, List<Long>> open, List<Span> abo
     }
 
     LogCleaner cleaner(long keyBytes, long segmentBytes, LongPredicate disk, BooleanSupplier stopped) {
-        return new LogCleaner(log, new LogCleaner.Limits(keyBytes, segmentBytes, disk), stopped);
+        return new LogCleaner(
+                log, new LogCleaner.Limits(keyBytes, segmentBytes, disk, CompactionRate.unlimited()), stopped);
     }
 
     /** The last entry that a mark covers. */

@@ -15,6 +15,9 @@ import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.ControlBatch;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.storage.EntryFilter;
+import io.gokafka.api.storage.ForwardingPartitionLog;
+import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.broker.fake.MemoryDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,6 +218,67 @@ final class LogCleanerTest {
         assertEquals(6, log.log().compactedIndex());
         assertEquals(6, log.compact(mark, FEW_KEYS, 1000));
         assertEquals(40, log.log().compactedIndex());
+    }
+
+    /** Each batch has one record, and a segment of its own. */
+    private static CompactedLog logOfKeys(IntStream keys) {
+        List<RecordBatch> batches = keys.mapToObj(key -> keyed(TIME, "k" + key + "=" + "v".repeat(1000)))
+                .toList();
+        batches.forEach(batch -> batch.assign(0, 1));
+        return logOf(batches, 300);
+    }
+
+    /** Compacts all sealed segments, and returns the first index of each rewrite. */
+    private static List<Long> rewritesOf(CompactedLog log, long keyBytes, CompactionRate rate) {
+        List<Long> rewrites = new ArrayList<>();
+        PartitionLog watched = new ForwardingPartitionLog(log.log()) {
+            @Override
+            public boolean rewrite(long fromIndex, long toIndex, EntryFilter filter) {
+                rewrites.add(fromIndex);
+                return super.rewrite(fromIndex, toIndex, filter);
+            }
+        };
+        CompactionMark mark = new CompactionMark(log.boundaries().getLast(), 0, 0, 0);
+        LogCleaner cleaner = new LogCleaner(
+                watched, new LogCleaner.Limits(keyBytes, CompactedLog.MUCH, _ -> true, rate), () -> false);
+        for (boolean more = true; more; ) {
+            more = cleaner.round(mark, log.lastBelow(mark), new AbortedTransactions(List.of()));
+        }
+        assertEquals(log.lastBelow(mark), log.log().compactedIndex());
+        return rewrites;
+    }
+
+    @Test
+    void roundsThatRemoveNothingWriteNothing() {
+        assertEquals(List.of(), rewritesOf(logOfKeys(IntStream.range(0, 20)), FEW_KEYS, CompactionRate.unlimited()));
+    }
+
+    @Test
+    void writingBeginsAtTheFirstSegmentThatLosesARecord() {
+        CompactedLog log = logOfKeys(IntStream.of(1, 2, 3, 4, 5, 4));
+        assertEquals(List.of(4L), rewritesOf(log, CompactedLog.MUCH, CompactionRate.unlimited()));
+        assertEquals(List.of(0L, 1L, 2L, 3L, 6L), log.boundaries());
+    }
+
+    @Test
+    void manySmallSegmentsBecomeOneAlthoughTheyLoseNothing() {
+        CompactedLog log = logOfKeys(IntStream.range(0, SegmentGroups.MANY_SEGMENTS));
+        assertEquals(List.of(1L), rewritesOf(log, CompactedLog.MUCH, CompactionRate.unlimited()));
+        assertEquals(2, log.log().segments().size());
+    }
+
+    @Test
+    void readsAndWritesKeepTheRateAndAStopEndsTheWait() {
+        CompactedLog log = logOfKeys(IntStream.of(1, 1, 2, 3));
+        AtomicLong nanos = new AtomicLong();
+        CompactionRate batchASecond =
+                new CompactionRate(log.log().segments().getFirst().sizeInBytes(), nanos::get, nanos::addAndGet);
+        assertEquals(List.of(1L), rewritesOf(log, CompactedLog.MUCH, batchASecond));
+        // The keys take four batches, the search one, and the rewrite reads four and writes three.
+        assertEquals(12, nanos.get() / 1e9, 0.1);
+
+        batchASecond.take(1 << 30, () -> nanos.get() > 13_000_000_000L);
+        assertEquals(13, nanos.get() / 1e9, 0.1);
     }
 
     @Test

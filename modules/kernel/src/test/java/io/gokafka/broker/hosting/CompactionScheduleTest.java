@@ -73,10 +73,10 @@ final class CompactionScheduleTest {
 
     @Test
     void allThatIsDecidedIsCompactedThatWithTheMostToDoFirst() {
-        Partition little = toCompact("little", 6);
+        Partition little = toCompact("little", 8);
         Partition much = toCompact("much", 20);
         long before = much.replica().log().sizeInBytes();
-        try (CompactionSchedule _ = new CompactionSchedule(world.hosted, OFTEN, MEMORY)) {
+        try (CompactionSchedule _ = new CompactionSchedule(world.hosted, OFTEN, MEMORY, Long.MAX_VALUE)) {
             Await.until("both are compacted", () -> isDone(little) && isDone(much));
         }
         assertEquals(much.replica().id(), storage.rewritten.getFirst());
@@ -88,7 +88,7 @@ final class CompactionScheduleTest {
     @Test
     void whatIsToBeCompactedIsDecidedHere() {
         Partition partition = filled("decided", 20);
-        try (CompactionSchedule _ = new CompactionSchedule(world.hosted, OFTEN, MEMORY)) {
+        try (CompactionSchedule _ = new CompactionSchedule(world.hosted, OFTEN, MEMORY, Long.MAX_VALUE)) {
             Await.until("it is compacted", () -> isDone(partition));
             world.produce("decided", 0, keyed(TIME, "k=" + LARGE));
             long before = partition.replica().log().compactedIndex();
@@ -105,7 +105,7 @@ final class CompactionScheduleTest {
         Partition failing = toCompact("failing", 20);
         Partition other = toCompact("other", 6);
         storage.full.add(failing.replica().id());
-        try (CompactionSchedule _ = new CompactionSchedule(world.hosted, OFTEN, MEMORY)) {
+        try (CompactionSchedule _ = new CompactionSchedule(world.hosted, OFTEN, MEMORY, Long.MAX_VALUE)) {
             Await.until("the other is compacted", () -> isDone(other));
             assertFalse(isDone(failing));
             assertTrue(failing.replica().fault().isEmpty(), "it goes on");
@@ -116,7 +116,7 @@ final class CompactionScheduleTest {
 
     @Test
     void nothingIsCompactedOnceItIsClosed() {
-        new CompactionSchedule(world.hosted, OFTEN, MEMORY).close();
+        new CompactionSchedule(world.hosted, OFTEN, MEMORY, Long.MAX_VALUE).close();
         Partition partition = toCompact("late", 6);
         assertFalse(isDone(partition));
         assertEquals(List.of(), storage.rewritten);

@@ -12,6 +12,7 @@ import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.broker.compaction.CompactionRate;
 import io.gokafka.broker.compaction.LogCleaner;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.tck.storage.Batches;
@@ -179,7 +180,11 @@ final class CompactedReplica {
             AtomicInteger steps = new AtomicInteger(rounds == Integer.MAX_VALUE ? rounds : 1 + random.nextInt(300));
             LogCleaner cleaner = new LogCleaner(
                     log,
-                    new LogCleaner.Limits(keyBytes, segmentBytes + random.nextInt(segmentBytes), bytes -> true),
+                    new LogCleaner.Limits(
+                            keyBytes,
+                            segmentBytes + random.nextInt(segmentBytes),
+                            bytes -> true,
+                            CompactionRate.unlimited()),
                     () -> steps.decrementAndGet() < 0);
             cleaner.round(mark(), target(), state.transactions().toCompact(compactedTo(), mark()));
         }

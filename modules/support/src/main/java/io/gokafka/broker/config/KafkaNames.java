@@ -33,6 +33,7 @@ final class KafkaNames {
             entry("log.segment.bytes", "segment-bytes"),
             entry("log.retention.bytes", "retention-bytes"),
             entry("log.cleaner.dedupe.buffer.size", "compaction-memory"),
+            entry("log.cleaner.io.max.bytes.per.second", "compaction-rate"),
             entry("offsets.topic.num.partitions", "offsets-topic-partitions"),
             entry("transaction.state.log.num.partitions", "transactions-topic-partitions"),
             entry("group.max.size", "group-max-members"),

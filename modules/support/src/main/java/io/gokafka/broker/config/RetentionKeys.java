@@ -62,6 +62,13 @@ public final class RetentionKeys {
             "Memory for the keys of the log that is being compacted, at 32 bytes per key. More keys take more"
                     + " passes.");
 
+    public static final ConfigKey<Long> COMPACTION_RATE = ConfigKey.bytes(
+            "compaction-rate",
+            "128MiB",
+            64 << 10,
+            1L << 40,
+            "The most bytes a second that a broker's compaction reads and writes together.");
+
     private RetentionKeys() {}
 
     private static long limit(String text, ToLongFunction<String> quantity) {
@@ -83,6 +90,7 @@ public final class RetentionKeys {
                 CHECK_INTERVAL,
                 PRODUCER_ID_EXPIRATION,
                 COMPACTION_CHECK_INTERVAL,
-                COMPACTION_MEMORY);
+                COMPACTION_MEMORY,
+                COMPACTION_RATE);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Counts the live and the deleted bytes of each complete file. A large broker has too many chunks to read them all in each pass. So a file is counted
  * once, and the chunks that die later are subtracted.
  *
- * <p>A subtraction never decides a deletion: a file whose count reaches 0 is counted again. A crash can leave a second copy of a chunk, which the
+ * <p>A subtraction never decides a deletion: a file whose count reaches 0 is counted again. A crash or the {@link Gatherer} can leave a second copy of a chunk, which the
  * subtraction misses. So all files are counted again at an interval, if anything has died.
  *
  * <p>For one thread.
@@ -30,7 +30,7 @@ final class FileCounts {
 
     private static final int MIN_LOOK_UPS = 1024;
 
-    record Count(long length, int chunks, EntryBytes bytes, boolean isScattered) {}
+    record Count(long length, int chunks, EntryBytes bytes, Scatter scatter) {}
 
     private final OffsetIndex index;
     private final Supplier<Liveness> askLogs;
@@ -98,15 +98,10 @@ final class FileCounts {
             throws InterruptedIOException {
         checkInterrupt();
         boolean isNew = counts.remove(file) == null;
-        index.read(database -> database.summary(file)).ifPresent(chunks -> {
+        FileChunks.read(index, file).ifPresent(found -> {
+            List<ChunkSummary> chunks = found.own();
             chunksRead += chunks.size();
-            counts.put(
-                    file,
-                    new Count(
-                            length,
-                            chunks.size(),
-                            EntryBytes.of(chunks, liveness),
-                            SortPolicy.isScattered(file, length, chunks)));
+            counts.put(file, new Count(length, chunks.size(), found.bytes(liveness), found.scatter(file, length)));
             if (isNew) {
                 chunks.stream()
                         .filter(chunk -> !liveness.isLive(chunk))
@@ -158,7 +153,7 @@ final class FileCounts {
             ChunkSummary summary = ChunkSummary.of(chunk);
             EntryBytes bytes =
                     count.bytes().minus(EntryBytes.of(summary, before)).plus(EntryBytes.of(summary, now));
-            counts.put(chunk.file(), new Count(count.length(), count.chunks(), bytes, count.isScattered()));
+            counts.put(chunk.file(), new Count(count.length(), count.chunks(), bytes, count.scatter()));
             if (bytes.live() <= 0) {
                 emptied.add(chunk.file());
             }
@@ -183,10 +178,14 @@ final class FileCounts {
         return dead;
     }
 
-    /** See {@link SortPolicy}. */
-    boolean isScattered(int file) {
+    Scatter scatter(int file) {
         Count count = counts.get(file);
-        return count != null && count.isScattered();
+        return count == null ? Scatter.NONE : count.scatter();
+    }
+
+    /** Lets the next update count some files again. */
+    void forget(Set<Integer> files) {
+        counts.keySet().removeAll(files);
     }
 
     boolean awaitsRecount() {

@@ -39,7 +39,7 @@ record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long 
                     keep(chunk.file(), emptied, e);
                 }
                 bytes += chunk.summary().storedBytes();
-                pause(began + (long) (bytes * 1e9 / bytesPerSecond) - System.nanoTime());
+                keepRate(began, bytes);
                 var _ = betweenChunks.run();
             }
         }
@@ -48,8 +48,9 @@ record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long 
         return emptied;
     }
 
-    /** Sleeps for no less than a millisecond, because small chunks are many. */
-    private static void pause(long nanos) throws InterruptedException {
+    /** Waits until so many bytes may have been copied since a {@link System#nanoTime}. Sleeps for no less than a millisecond, because small chunks are many. */
+    void keepRate(long began, long bytes) throws InterruptedException {
+        long nanos = began + (long) (bytes * 1e9 / bytesPerSecond) - System.nanoTime();
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -59,20 +60,17 @@ record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long 
     private List<LiveChunk> liveChunks(List<Integer> files, Liveness liveness) {
         List<LiveChunk> live = new ArrayList<>();
         for (int file : files) {
-            places.index().read(database -> database.summary(file)).orElse(List.of()).stream()
+            FileChunks.read(places.index(), file).map(FileChunks::own).orElse(List.of()).stream()
                     .filter(liveness::isLive)
                     .forEach(summary -> live.add(new LiveChunk(file, summary, liveness.liveEntries(summary))));
         }
-        live.sort(Comparator.comparing(
-                LiveChunk::summary,
-                Comparator.comparingLong(ChunkSummary::log).thenComparingLong(ChunkSummary::firstIndex)));
+        live.sort(Comparator.comparing(LiveChunk::summary, ChunkSummary.BY_LOG));
         return live;
     }
 
-    private void copy(LiveChunk live, MovedFile target) throws IOException {
-        ChunkSummary summary = live.summary();
-        Liveness.Range entries = live.entries();
-        Chunk found = places
+    /** The copy of a chunk's entries that the index leads to. Throws {@link MissingEntryException} when there is none. */
+    Chunk find(ChunkSummary summary, Liveness.Range entries) {
+        return places
                 .index()
                 .read(database ->
                         database.chunks(summary.log(), summary.segment(), Chunk.Measure.INDEX, entries.firstIndex(), 1))
@@ -81,13 +79,23 @@ record FileRewriter(Places places, Logs logs, LogWriter writer, long salt, long 
                         && each.end().index() >= entries.nextIndex())
                 .findAny()
                 .orElseThrow(() -> new MissingEntryException("the index lacks " + summary));
+    }
+
+    private void copy(LiveChunk live, MovedFile target) throws IOException {
+        ChunkSummary summary = live.summary();
+        Liveness.Range entries = live.entries();
+        Chunk found = find(summary, entries);
         // A shorter copy has other keys in the index. Some keys may still lead to this file, so that copy is repeated.
         if (found.file() != live.file()
                 && places.files().has(found.file())
                 && found.end().index() == summary.nextIndex()) {
             return; // an earlier rewrite has copied the chunk, and did not get to delete this file
         }
-        Chunk chunk = found.part(entries.firstIndex(), entries.nextIndex());
+        add(found.part(entries.firstIndex(), entries.nextIndex()), target);
+    }
+
+    /** Verifies and copies a chunk. Throws {@link CorruptLogException} or {@link MissingEntryException} when the chunk is damaged. */
+    void add(Chunk chunk, MovedFile target) throws IOException {
         try (LogSlice slice = places.slice(Extents.of(chunk))) {
             List<RecordBatch> batches =
                     BatchCheck.verified(slice.toBuffer(), chunk.start().offset(), "a log");

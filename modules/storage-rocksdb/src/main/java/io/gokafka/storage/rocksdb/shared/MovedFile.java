@@ -48,6 +48,10 @@ final class MovedFile implements AutoCloseable {
         }
     }
 
+    long length() {
+        return length;
+    }
+
     void sync() throws IOException {
         if (out != null) {
             out.sync();

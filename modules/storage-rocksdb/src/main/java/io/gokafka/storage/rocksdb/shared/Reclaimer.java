@@ -9,13 +9,15 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Frees space. A pass surveys the files, deletes the files without live bytes, and rewrites the files that the {@link RewritePlanner} chooses.
+ * Frees space. A pass surveys the files, deletes the files without live bytes, and rewrites the files that the {@link RewritePlanner} chooses. A pass
+ * also runs the {@link Gatherer}.
  *
  * <p>For one thread.
  */
@@ -52,6 +54,9 @@ final class Reclaimer {
     private final LogWriter writer;
     private final FileRewriter rewriter;
     private final RewritePlanner planner;
+    private final ExpiryForecast forecast;
+    private final GatherQueue toGather;
+    private final LongSupplier steadyMillis;
     private final ErasurePolicy erasure;
     private final FileCounts counts;
     private final SpaceWatch watch;
@@ -76,7 +81,10 @@ final class Reclaimer {
         this.logs = rewriter.logs();
         this.writer = rewriter.writer();
         this.rewriter = rewriter;
-        this.planner = new RewritePlanner(options, places.files());
+        this.forecast = new ExpiryForecast(places.index(), logs, options);
+        this.planner = new RewritePlanner(options, places.files(), forecast::expiresSoon);
+        this.steadyMillis = options::steadyMillis;
+        this.toGather = new GatherQueue(Place.file(shared.end()), options.steadyMillis());
         this.erasure = options.erasure();
         this.counts = new FileCounts(
                 places.index(),
@@ -109,7 +117,8 @@ final class Reclaimer {
             places.index().deleteSegments(deadSegments);
         }
         boolean hasRewritten = rewriteForAWhile();
-        if (rollIfDue() || hasRewritten) {
+        boolean hasGathered = gather();
+        if (rollIfDue() || hasRewritten || hasGathered) {
             return true;
         }
         reserve.resize(
@@ -142,6 +151,7 @@ final class Reclaimer {
             var _ = retire(generation, dead, List::of);
         }
         List<FileUsage> all = allFiles();
+        forecast.surveyed(liveness);
         planner.surveyed(all);
         watch.publish(all, planner.checkOverdue(all));
     }
@@ -183,7 +193,33 @@ final class Reclaimer {
 
     private List<FileUsage> choose() throws IOException {
         return planner.next(
-                List.copyOf(survey.files().values()), counts::isScattered, reserve.availableBytes(), isFull());
+                List.copyOf(survey.files().values()),
+                file -> counts.scatter(file).needsSorting(),
+                reserve.availableBytes(),
+                isFull());
+    }
+
+    /** Returns whether anything was tried. */
+    private boolean gather() throws IOException, InterruptedException {
+        long freeBytes = isFull() ? 0 : reserve.availableBytes();
+        NavigableMap<Integer, Long> waiting = new TreeMap<>();
+        survey.files().forEach((file, usage) -> {
+            long rows = counts.scatter(file).quietRows();
+            if (rows > 0 && SortPolicy.allows(usage, freeBytes)) {
+                waiting.put(file, rows);
+            }
+        });
+        Set<Integer> due = toGather.next(waiting, steadyMillis.getAsLong());
+        if (!due.isEmpty()) {
+            List<Integer> numbers = List.copyOf(due);
+            List<FileUsage> files = survey.files().values().stream()
+                    .filter(file -> due.contains(file.file()))
+                    .toList();
+            new Gatherer(places, rewriter)
+                    .gather(files, survey.liveness(), survey.generation(), () -> deleteDeadFilesIfDue(numbers));
+            counts.forget(due);
+        }
+        return !due.isEmpty();
     }
 
     /** A broker without a reserve of its own never says that the disk is full. */
@@ -203,8 +239,8 @@ final class Reclaimer {
 
     /** The time after which the next pass is due, although no log has changed. */
     Duration idleTime() {
-        Duration time =
-                survey.files().values().stream().anyMatch(planner::awaitsSettling) ? SETTLING_INTERVAL : IDLE_INTERVAL;
+        boolean awaitsSettling = survey.files().values().stream().anyMatch(planner::awaitsSettling);
+        Duration time = toGather.hasWork() ? GatherQueue.MAX_WAIT : awaitsSettling ? SETTLING_INTERVAL : IDLE_INTERVAL;
         boolean awaitsErasure = counts.awaitsRecount() || allFiles().stream().anyMatch(file -> file.deletedBytes() > 0);
         return awaitsErasure ? Collections.min(List.of(time, erasure.checkInterval())) : time;
     }
@@ -222,7 +258,7 @@ final class Reclaimer {
         long live = chosen.stream().mapToLong(FileUsage::liveBytes).sum();
         reserve.makeRoom(live + live / 4); // other writes go on beside the rewrite
         chosen.stream()
-                .filter(file -> counts.isScattered(file.file()) && !RewritePolicy.isMostlyDead(file))
+                .filter(file -> counts.scatter(file.file()).needsSorting() && !RewritePolicy.isMostlyDead(file))
                 .forEach(file -> places.readAhead().wholeFile(file.file(), file.length()));
         try (MovedFile target = new MovedFile(places.files(), rewriter.salt())) {
             List<Integer> files = chosen.stream().map(FileUsage::file).toList();
@@ -257,13 +293,13 @@ final class Reclaimer {
         return retired;
     }
 
-    /** Completes the active file when producers pause and the file is worth {@linkplain SortPolicy sorting}. To be called about once a second. */
+    /** Completes the active file when producers pause and the file is worth sorting or gathering. To be called about once a second. */
     void rollInPause() throws IOException {
         long end = shared.end();
         if (end - endAtLastLook < BYTES_OF_A_PAUSE && end - endAtLastPause >= BYTES_BETWEEN_PAUSES) {
             endAtLastPause = end;
-            if (SortPolicy.isScattered(Place.file(end), Place.position(end), recentChunks(Place.file(end)))
-                    && !isFull()) {
+            Scatter scatter = Scatter.of(Place.file(end), Place.position(end), recentChunks(Place.file(end)));
+            if (planner.rollsInPause(scatter, Place.position(end)) && !isFull()) {
                 writer.roll();
             }
         }

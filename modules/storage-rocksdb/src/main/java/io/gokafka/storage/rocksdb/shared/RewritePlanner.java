@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Chooses the next rewrite, for space, erasure or sorting, and tells the operator when rewrites cannot do their job. For one thread. */
 final class RewritePlanner {
     private static final System.Logger LOG = System.getLogger(RewritePlanner.class.getName());
+
+    /** Fewer quiet batches in the active file are read quickly enough. */
+    private static final int QUIET_ROWS_OF_A_ROLL = 1_000;
 
     private final RewritePolicy space;
     private final ErasurePolicy erasure;
@@ -31,8 +35,8 @@ final class RewritePlanner {
     private boolean lacksRoom;
     private boolean isOverdue;
 
-    RewritePlanner(Engine.Options options, SharedFiles present) {
-        this.space = new RewritePolicy(options.fileBytes());
+    RewritePlanner(Engine.Options options, SharedFiles present, Predicate<FileUsage> expiresSoon) {
+        this.space = new RewritePolicy(options.fileBytes(), expiresSoon);
         this.erasure = options.erasure();
         this.ages = new DeletionAges(options.directory().path(), options.clock(), options::steadyMillis, erasure);
         this.present = present;
@@ -104,6 +108,11 @@ final class RewritePlanner {
         boolean isDue = (isFull && space.rollsWhenFull(active))
                 || !erasure.due(withDeletions(List.of(active)), ages::of).isEmpty();
         return space.rolls(active) || (isDue && RewritePolicy.fitsAlone(active, freeBytes));
+    }
+
+    /** Whether the active file is completed when the producers pause. A small file would be merged later, with all of its busy logs. */
+    boolean rollsInPause(Scatter active, long length) {
+        return active.needsSorting() || (active.quietRows() >= QUIET_ROWS_OF_A_ROLL && !space.isSmall(length));
     }
 
     /** Whether a file will be rewritten if nothing changes for a while. */

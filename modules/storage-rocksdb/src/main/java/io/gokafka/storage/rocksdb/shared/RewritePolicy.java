@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Chooses the files whose live entries are moved. A file that retention is emptying is better left alone, so a file is rewritten only when:
@@ -17,11 +19,16 @@ import java.util.function.Predicate;
  *   <li>the deleted entries of all files exceed the free space, and no other file is deader.
  * </ul>
  *
+ * <p>The first three rules spare a file whose rest expires soon. The dead bytes may then exceed the first limit by the live bytes, but by no more than
+ * half of the free space.
+ *
  * <p>{@link RewritePlanner} adds the files that a full disk or the age of a deletion calls for.
  *
  * <p>Pure.
+ *
+ * @param expiresSoon whether retention will soon drop most live bytes of a file; asked only about files that would be rewritten otherwise
  */
-record RewritePolicy(long fileBytes) {
+record RewritePolicy(long fileBytes, Predicate<FileUsage> expiresSoon) {
     static final Duration SETTLED = Duration.ofMinutes(5);
 
     private static final int WASTE_DIVISOR = 4;
@@ -39,6 +46,7 @@ record RewritePolicy(long fileBytes) {
     private static final int MARGIN_DIVISOR = 8;
     private static final int SMALL_FILE_DIVISOR = 8;
     private static final int MAX_SMALL_FILES = 16;
+    private static final int MIN_GROWTH_OF_A_MERGE = 4;
     private static final int MAX_FILES_OF_A_REWRITE = 256;
     private static final int ROLL_DIVISOR = 128;
 
@@ -56,7 +64,8 @@ record RewritePolicy(long fileBytes) {
                 .toList();
         long excess = candidates.stream().mapToLong(FileUsage::deadBytes).sum()
                 - live / (freeBytes < live / SHORT_DIVISOR ? WASTE_DIVISOR_WHEN_SHORT : WASTE_DIVISOR);
-        boolean mergesSmall = candidates.stream().filter(this::isSmall).count() > MAX_SMALL_FILES;
+        long excessForExpiring = Math.min(live, freeBytes / 2);
+        Set<FileUsage> merged = toMerge(candidates);
         long beyondFree = candidates.stream()
                         .filter(RewritePolicy::helpsShortDisk)
                         .mapToLong(FileUsage::deletedBytes)
@@ -64,11 +73,10 @@ record RewritePolicy(long fileBytes) {
                 - freeBytes;
         List<FileUsage> wanted = new ArrayList<>();
         for (FileUsage file : candidates) {
-            if ((excess > 0 && isWorthCopying(file))
-                    || (beyondFree > 0 && helpsShortDisk(file))
-                    || (mergesSmall && isSmall(file))
-                    || (isMostlyDead(file)
-                            && Duration.between(file.since(), now).abs().compareTo(SETTLED) >= 0)) {
+            boolean isWasteful = isWorthCopying(file) && (excess > 0 || hasSettled(file, now));
+            if ((beyondFree > 0 && helpsShortDisk(file))
+                    || merged.contains(file)
+                    || (isWasteful && (excess > excessForExpiring || !expiresSoon.test(file)))) {
                 wanted.add(file);
                 if (fitsAlone(file, freeBytes)) {
                     excess -= file.deadBytes();
@@ -77,6 +85,27 @@ record RewritePolicy(long fileBytes) {
             }
         }
         return wanted;
+    }
+
+    private static boolean hasSettled(FileUsage file, Instant now) {
+        return isMostlyDead(file) && Duration.between(file.since(), now).abs().compareTo(SETTLED) >= 0;
+    }
+
+    /** A file that is much larger than the other small files stays. Else each merge would copy the result of the merge before. */
+    private Set<FileUsage> toMerge(List<FileUsage> candidates) {
+        List<FileUsage> small = candidates.stream()
+                .filter(file -> isSmall(file.length()) && file.liveRows() < SharedLog.MAX_ROWS_OF_FILE / 2)
+                .toList();
+        List<FileUsage> lasting = small.size() > MAX_SMALL_FILES
+                ? small.stream().filter(expiresSoon.negate()).toList()
+                : List.of();
+        if (lasting.size() <= MAX_SMALL_FILES) {
+            return Set.of();
+        }
+        long bytes = lasting.stream().mapToLong(FileUsage::liveBytes).sum();
+        return lasting.stream()
+                .filter(file -> file.liveBytes() <= bytes / MIN_GROWTH_OF_A_MERGE)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -137,7 +166,7 @@ record RewritePolicy(long fileBytes) {
         return active.deletedBytes() >= fileBytes / ROLL_DIVISOR;
     }
 
-    private boolean isSmall(FileUsage file) {
-        return file.length() < fileBytes / SMALL_FILE_DIVISOR && file.liveRows() < SharedLog.MAX_ROWS_OF_FILE / 2;
+    boolean isSmall(long length) {
+        return length < fileBytes / SMALL_FILE_DIVISOR;
     }
 }

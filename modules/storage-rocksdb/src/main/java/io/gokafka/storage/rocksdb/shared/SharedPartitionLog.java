@@ -13,6 +13,7 @@ import io.gokafka.api.storage.support.RollRule;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** One replica's log in the shared log. Hands each call to the part that does the work. */
 final class SharedPartitionLog implements PartitionLog {
@@ -30,6 +31,7 @@ final class SharedPartitionLog implements PartitionLog {
         this.appender = new LogAppender(log, rule);
         this.trimmer = new LogTrimmer(log, reader);
         this.rewriter = new LogRewriter(log, reader, folder);
+        log.stored().expectDrops(() -> 0);
     }
 
     private LogLayout layout() {
@@ -118,6 +120,11 @@ final class SharedPartitionLog implements PartitionLog {
     @Override
     public void dropPrefix(long firstIndex) {
         trimmer.dropPrefix(firstIndex);
+    }
+
+    @Override
+    public void expectDrops(LongSupplier expiringBelow) {
+        log.stored().expectDrops(expiringBelow);
     }
 
     @Override

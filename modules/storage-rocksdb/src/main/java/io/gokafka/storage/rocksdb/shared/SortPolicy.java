@@ -40,16 +40,17 @@ final class SortPolicy {
                 >= enough;
     }
 
-    /** A hole stands for many entries, and is one row. */
     private static long savedReads(ChunkSummary chunk) {
-        return Math.min(Chunk.MAX_ROWS, chunk.nextIndex() - chunk.firstIndex()) - 1;
+        return chunk.maxRows() - 1;
     }
 
-    /** The newest file comes first, because that file is still in the page cache. A file that is mostly dead is left to die. */
+    /** The newest file comes first, because that file is still in the page cache. */
     static Optional<FileUsage> next(Stream<FileUsage> scattered, long freeBytes) {
-        return scattered
-                .filter(file -> !RewritePolicy.isMostlyDead(file)
-                        && file.liveBytes() <= freeBytes / FREE_BYTES_FOR_A_COPIED_BYTE)
-                .max(Comparator.comparingInt(FileUsage::file));
+        return scattered.filter(file -> allows(file, freeBytes)).max(Comparator.comparingInt(FileUsage::file));
+    }
+
+    /** Whether a file may be sorted or gathered now. A file that is mostly dead is left to die. */
+    static boolean allows(FileUsage file, long freeBytes) {
+        return !RewritePolicy.isMostlyDead(file) && file.liveBytes() <= freeBytes / FREE_BYTES_FOR_A_COPIED_BYTE;
     }
 }

@@ -1,8 +1,10 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.LogBounds;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -26,6 +28,7 @@ final class StoredLog {
 
     private volatile View view;
     private volatile long draft = NO_DRAFT;
+    private volatile Optional<LongSupplier> expectedDrops = Optional.empty();
 
     /** Of a log that is durable. */
     StoredLog(LogImage image) {
@@ -84,6 +87,15 @@ final class StoredLog {
     OptionalLong draft() {
         long number = draft;
         return number == NO_DRAFT ? OptionalLong.empty() : OptionalLong.of(number);
+    }
+
+    /** See {@link io.gokafka.api.storage.PartitionLog#expectDrops}; empty until the log is opened. */
+    Optional<LongSupplier> expectedDrops() {
+        return expectedDrops;
+    }
+
+    void expectDrops(LongSupplier expiringBelow) {
+        expectedDrops = Optional.of(expiringBelow);
     }
 
     void beginDraft(long segment) {

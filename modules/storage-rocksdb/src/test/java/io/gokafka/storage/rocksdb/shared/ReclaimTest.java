@@ -5,16 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.storage.EntryVerifier;
+import io.gokafka.api.storage.LogSegment;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
+import io.gokafka.api.storage.StorageFigures;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import io.gokafka.tck.storage.Batches;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Space comes back. */
 @Tag("ci")
@@ -103,6 +109,62 @@ class ReclaimTest {
         world.reclaim();
         assertFalse(world.folder().files().contains(1));
         assertEquals(1, world.check("kept"));
+    }
+
+    /** A round stands for an hour. A segment takes 22 rounds, and the logs roll at different times. */
+    @ParameterizedTest
+    @ValueSource(ints = {12, 22, 60})
+    void onePlainRetentionCopiesNextToNothing(int keptRounds) throws IOException {
+        String[] names = IntStream.range(0, 44).mapToObj(log -> "log" + log).toArray(String[]::new);
+        for (String name : names) {
+            PartitionLog log = world.log(name);
+            log.expectDrops(() -> log.bounds().lastIndex() - keptRounds / 2);
+        }
+        for (int round = 1; round <= 120; round++) {
+            world.fill(1, Arrays.copyOf(names, Math.min(2 * round, names.length)));
+            for (String name : names) {
+                PartitionLog log = world.log(name);
+                log.segments().stream()
+                        .map(LogSegment::firstIndex)
+                        .filter(first -> first <= log.bounds().lastIndex() - keptRounds)
+                        .forEach(log::dropPrefix);
+            }
+            world.reclaim();
+            world.clock().advance(Duration.ofHours(1));
+            world.reclaim();
+        }
+
+        long written = Arrays.stream(names)
+                .mapToLong(name -> world.log(name).bounds().endOffset() * World.VALUE_BYTES)
+                .sum();
+        StorageFigures figures = world.storage().engine().figures();
+        assertTrue(figures.rewrittenBytes() < written / 20, figures + " for " + written);
+        assertTrue(world.bytesOnDisk() < 2 * figures.liveBytes(), figures.toString());
+    }
+
+    @Test
+    void aSparedFileIsRewrittenWhenItsRetentionIsRaised() throws IOException {
+        world.log("a").expectDrops(() -> Long.MAX_VALUE);
+        world.fill(200, "a", "b");
+        world.delete("b");
+        world.clock().advance(Duration.ofDays(1));
+        world.reclaim();
+        assertTrue(world.folder().files().contains(1));
+
+        world.log("a").expectDrops(() -> 0);
+        world.clock().advance(ExpiryForecast.MAX_AGE);
+        world.reclaim();
+        assertFalse(world.folder().files().contains(1));
+    }
+
+    @Test
+    void expiringFilesAreSparedOnlyWithinTheLiveBytesAndTheFreeSpace() {
+        RewritePolicy policy = new RewritePolicy(1000, _ -> true);
+        List<FileUsage> halfDead = List.of(new FileUsage(1, 1000, 500, 0, 1, Instant.EPOCH));
+        List<FileUsage> mostlyDead = List.of(new FileUsage(1, 1000, 400, 0, 1, Instant.EPOCH));
+        assertEquals(List.of(), policy.wanted(halfDead, _ -> true, 100_000, Instant.EPOCH));
+        assertEquals(halfDead, policy.wanted(halfDead, _ -> true, 700, Instant.EPOCH));
+        assertEquals(mostlyDead, policy.wanted(mostlyDead, _ -> true, 100_000, Instant.EPOCH));
     }
 
     @Test
@@ -266,7 +328,7 @@ class ReclaimTest {
     }
 
     private static List<FileUsage> choose(List<FileUsage> files, long freeBytes) {
-        RewritePolicy policy = new RewritePolicy(1000);
+        RewritePolicy policy = new RewritePolicy(1000, _ -> false);
         return policy.fitting(policy.wanted(files, _ -> true, freeBytes, Instant.EPOCH), freeBytes);
     }
 }
