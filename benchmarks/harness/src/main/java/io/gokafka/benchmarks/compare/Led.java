@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** The partitions of a topic that one broker leads. */
-record Led(InetSocketAddress broker, String topic, List<Integer> partitions) {
+public record Led(InetSocketAddress broker, String topic, List<Integer> partitions) {
     static List<Led> of(Round round, String topic) throws ExecutionException, InterruptedException {
         Map<InetSocketAddress, List<Integer>> byLeader = new HashMap<>();
         for (var partition : Objects.requireNonNull(round.admin()

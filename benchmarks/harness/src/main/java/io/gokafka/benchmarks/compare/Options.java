@@ -60,7 +60,8 @@ final class Options implements Command.Options {
 
     @Parameter(
             names = "--warm-up-minutes",
-            description = "how long a case is repeated at most, until the compilers take under 5 % of the CPU time")
+            description =
+                    "how long a case is repeated at most for one contender, over all rounds, until the compilers take under 5 % of the CPU time")
     int warmUpMinutes = 15;
 
     @Parameter(names = "--scale", description = "how much is sent, against what it takes to measure well")

@@ -14,7 +14,7 @@ import java.util.function.LongPredicate;
  * Sends the same ready-made batch again and again, so that the brokers set the pace: 15 records of 1,000 bytes, {@code acks=all}, five requests in flight to
  * each broker, and one batch for each of up to 64 partitions in a request.
  */
-final class PrebuiltProducer {
+public final class PrebuiltProducer {
     private static final int PRODUCE = 0;
     private static final int VERSION = 7;
     private static final int RECORDS = 15;
@@ -50,11 +50,16 @@ final class PrebuiltProducer {
                 .get();
     }
 
+    /** Sends a batch to each partition, and returns how many partitions took the batch. Throws {@link IllegalStateException} when none did. */
+    public static int sendOnce(RawConnection connection, Led led, ByteBuffer batch) throws IOException {
+        connection.send(request(led.topic(), led.partitions(), batch));
+        return acknowledged(connection.receive());
+    }
+
     /** Sends one batch to each partition. False when the broker does not answer, or refuses a batch. */
     static boolean allTakeABatch(Led led) {
         try (RawConnection connection = new RawConnection(led.broker())) {
-            connection.send(request(led.topic(), led.partitions(), batch()));
-            return acknowledged(connection.receive()) == led.partitions().size();
+            return sendOnce(connection, led, batch()) == led.partitions().size();
         } catch (IOException | IllegalStateException _) {
             return false;
         }
@@ -90,7 +95,8 @@ final class PrebuiltProducer {
         return batch(RECORDS, RECORD_BYTES);
     }
 
-    static ByteBuffer batch(int records, int recordBytes) {
+    /** A batch of records with random values, and without keys. */
+    public static ByteBuffer batch(int records, int recordBytes) {
         Random random = new Random(1);
         RecordBatchBuilder builder = new RecordBatchBuilder(records * (recordBytes + 100));
         for (int i = 0; i < records; i++) {

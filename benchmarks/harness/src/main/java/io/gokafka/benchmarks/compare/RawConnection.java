@@ -10,17 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /** A connection that speaks just enough of Kafka's protocol to cost almost nothing. For one thread. */
-final class RawConnection implements AutoCloseable {
+public final class RawConnection implements AutoCloseable {
     private final SocketChannel channel;
     private ByteBuffer answer = ByteBuffer.allocateDirect(64 << 10);
 
-    RawConnection(InetSocketAddress broker) throws IOException {
+    public RawConnection(InetSocketAddress broker) throws IOException {
         channel = SocketChannel.open(broker);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 
     /** A whole request, with its size and a header of version 1 without a client id. */
-    static ByteBuffer request(int key, int version, int maxBytes, Consumer<ByteBuffer> body) {
+    public static ByteBuffer request(int key, int version, int maxBytes, Consumer<ByteBuffer> body) {
         ByteBuffer request = ByteBuffer.allocate(maxBytes + 512);
         body.accept(request.putInt(0)
                 .putShort((short) key)
@@ -46,14 +46,14 @@ final class RawConnection implements AutoCloseable {
         return in.position(in.position() + length).getInt();
     }
 
-    void send(ByteBuffer request) throws IOException {
+    public void send(ByteBuffer request) throws IOException {
         for (ByteBuffer left = request.duplicate(); left.hasRemaining(); ) {
             channel.write(left);
         }
     }
 
     /** The next answer, after its header; valid until the next call. */
-    ByteBuffer receive() throws IOException {
+    public ByteBuffer receive() throws IOException {
         int size = read(Integer.BYTES).getInt();
         return read(size).position(Integer.BYTES);
     }

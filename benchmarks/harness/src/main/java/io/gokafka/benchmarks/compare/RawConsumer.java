@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** Fetches partitions from their start, with a consumer's default sizes, and looks only at the batches' offsets. */
-final class RawConsumer {
+public final class RawConsumer {
     private static final int FETCH = 1;
     private static final int VERSION = 4;
     private static final int WAIT_MILLIS = 100;
@@ -26,7 +26,7 @@ final class RawConsumer {
     }
 
     /** Reads until an answer is empty after the producers have ended. Gives the bytes that were read. */
-    static CompletableFuture<Long> start(List<Led> brokers, BooleanSupplier producersHaveEnded) {
+    public static CompletableFuture<Long> start(List<Led> brokers, BooleanSupplier producersHaveEnded) {
         return Led.start(brokers, led -> new RawConsumer(led).run(producersHaveEnded));
     }
 

@@ -32,6 +32,7 @@ final class Report {
                 "Consume: CPU seconds of all brokers for a million records");
         PARTS.put("latency: ", "Latency of a record");
         PARTS.put("steady: ", "Keyed records at a steady rate, with a waiting consumer");
+        PARTS.put("backlog: ", "A backlog that is read from the disk under load");
         PARTS.put("queues: ", "Queues: the workers of a share group");
         PARTS.put("capacity: ", "Capacity with ready-made batches");
         PARTS.put("storage: ", "Cold reads, space and starts");
@@ -68,7 +69,8 @@ final class Report {
                         options.rounds() == 1
                                 ? ", one round"
                                 : ", " + options.rounds() + " rounds: medians (lowest to highest)")
-                .append("; a ratio is the median of those of the rounds; `--scale` ")
+                .append(
+                        "; a ratio is the median of those of the rounds, and \"about equal\" when the rounds leave the winner in doubt; `--scale` ")
                 .append(options.scale)
                 .append(options.tls ? "; over TLS" : "")
                 .append(options.only.isEmpty() ? "" : "; only cases with '" + options.only + "'")

@@ -11,13 +11,13 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /** The bytes that the shared log has copied from one file to another, by the brokers' metrics. */
-final class Rewrites {
+public final class Rewrites {
     private static final String METRIC = "gokafka_storage_rewritten_bytes_total";
 
     private Rewrites() {}
 
     /** The sum of all brokers; empty for Kafka, and for a storage without the metric. */
-    static OptionalLong bytes(Peer peer) throws IOException {
+    public static OptionalLong bytes(Peer peer) throws IOException {
         LongStream.Builder values = LongStream.builder();
         for (Node node : peer.isGokafka() ? peer.nodes() : List.<Node>of()) {
             try (InputStream page =

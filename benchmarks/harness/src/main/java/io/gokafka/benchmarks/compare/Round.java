@@ -28,6 +28,7 @@ final class Round implements AutoCloseable {
     private final double scale;
     private final Admin admin;
     private int topics;
+    private boolean isWarmingUp;
     private final long startedAt = System.nanoTime();
     private WarmUp.Run run = new WarmUp.Run(Map.of(), Map.of());
 
@@ -42,10 +43,16 @@ final class Round implements AutoCloseable {
     }
 
     /** Runs a case once. */
-    WarmUp.Run run(Case what) throws IOException, InterruptedException, ExecutionException {
+    WarmUp.Run run(Case what, boolean warmsUp) throws IOException, InterruptedException, ExecutionException {
+        isWarmingUp = warmsUp;
         run = new WarmUp.Run(new LinkedHashMap<>(), new LinkedHashMap<>());
         what.measure(this);
         return run;
+    }
+
+    /** Whether this is a case's first run, or the repetition of a run that was not warm. */
+    boolean isWarmingUp() {
+        return isWarmingUp;
     }
 
     String contender() {

@@ -12,19 +12,24 @@ import java.util.concurrent.ExecutionException;
  *
  * @param rate records a second
  */
-record SteadyCase(int rate, int partitions) implements Case {
+record SteadyCase(int rate, int partitions, SteadyLoad.Clients clients) implements Case {
     /** The JVMs compile a method after some thousand calls, which takes minutes at a low rate. */
     private static final int WARM_UP_RATE = 2_000;
 
     private static final int WARM_UP_SECONDS = 20;
-    private static final int SETTLE_SECONDS = 5;
-    private static final int SECONDS = 30;
+    private static final int SETTLE_SECONDS = 2;
+    private static final int SECONDS = 10;
+    private static final int PARTITIONS_OF_A_BURST = 1_000;
     private static final Duration BURST = Duration.ofSeconds(5);
     private static final int AFTER_BURST_SECONDS = 8;
 
+    SteadyCase(int rate, int partitions) {
+        this(rate, partitions, SteadyLoad.Clients.PLAIN);
+    }
+
     @Override
     public String title() {
-        return "steady: " + rate + " records a second, " + partitions + " partitions";
+        return "steady: " + rate + " records a second, " + partitions + " partitions" + clients.title();
     }
 
     @Override
@@ -37,8 +42,10 @@ record SteadyCase(int rate, int partitions) implements Case {
         String topic = round.createTopic(partitions);
         Path folder = round.peer().nodes().getFirst().directory();
         int records = round.scaled(rate * SECONDS);
-        try (SteadyLoad load = new SteadyLoad(round.peer().client(), topic, partitions)) {
-            var _ = load.run(WARM_UP_RATE, round.scaled(WARM_UP_RATE * WARM_UP_SECONDS));
+        try (SteadyLoad load = new SteadyLoad(round.peer().client(), topic, partitions, clients)) {
+            if (round.isWarmingUp()) {
+                var _ = load.run(WARM_UP_RATE, round.scaled(WARM_UP_RATE * WARM_UP_SECONDS));
+            }
             var _ = load.run(rate, rate * SETTLE_SECONDS);
 
             Optional<DiskCounters> diskBefore = DiskCounters.of(folder);
@@ -54,7 +61,7 @@ record SteadyCase(int rate, int partitions) implements Case {
                 round.add(title() + ": disk writes for a record", written.writes() / (double) records);
                 round.add(title() + ": kB on disk for a record", written.bytes() / 1e3 / records);
             });
-            if (rate >= WARM_UP_RATE) {
+            if (rate >= WARM_UP_RATE && partitions == PARTITIONS_OF_A_BURST) {
                 measureBurst(round, load);
             }
         } finally {

@@ -5,12 +5,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,7 +23,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer with a fixed rate, and a consumer that times the records. A record's latency counts from the moment at which the record was due.
+ * Producers with a fixed rate, and a consumer that times the records. A record's latency counts from the moment at which the record was due.
  * So a producer that is held up hides no delay.
  *
  * <p>Threading: for one thread.
@@ -31,17 +33,41 @@ final class SteadyLoad implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration STALL = Duration.ofMinutes(1);
 
+    /**
+     * @param producers take turns, so that each has few records to batch
+     * @param commits whether the consumer commits synchronously after each poll with records
+     */
+    record Clients(int producers, boolean commits) {
+        static final Clients PLAIN = new Clients(1, false);
+
+        /** For the end of a case's title. */
+        String title() {
+            return (producers > 1 ? ", " + producers + " producers" : "")
+                    + (commits ? ", a commit after each poll" : "");
+        }
+    }
+
     private final String topic;
-    private final KafkaProducer<byte[], byte[]> producer;
+    private final boolean commits;
+    private final List<KafkaProducer<byte[], byte[]>> producers;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Random random = new Random(1);
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
 
-    /** @param topic an empty topic */
-    SteadyLoad(Map<String, Object> client, String topic, int partitions) {
+    /** The consumer begins at the topic's end. */
+    SteadyLoad(Map<String, Object> client, String topic, int partitions, Clients clients) {
         this.topic = topic;
-        this.producer = new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
-        this.consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        this.commits = clients.commits();
+        this.producers = Stream.generate(
+                        () -> new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer()))
+                .limit(clients.producers())
+                .toList();
+        producers.forEach(producer -> producer.partitionsFor(topic));
+        Map<String, Object> reading = new HashMap<>(client);
+        if (commits) {
+            reading.putAll(Map.of("group.id", topic, "enable.auto.commit", false));
+        }
+        this.consumer = new KafkaConsumer<>(reading, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         List<TopicPartition> all = IntStream.range(0, partitions)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
@@ -85,7 +111,9 @@ final class SteadyLoad implements AutoCloseable {
                 while (due - System.nanoTime() > 0) {
                     LockSupport.parkNanos(due - System.nanoTime());
                 }
-                var _ = producer.send(record(due), (_, error) -> failure.compareAndSet(null, error));
+                var _ = producers
+                        .get(i % producers.size())
+                        .send(record(due), (_, error) -> failure.compareAndSet(null, error));
             }
         } catch (KafkaException e) {
             failure.compareAndSet(null, e);
@@ -103,9 +131,13 @@ final class SteadyLoad implements AutoCloseable {
         double[] millis = new double[records];
         long readAt = System.nanoTime();
         for (int read = 0; read < records; ) {
-            for (var record : consumer.poll(POLL)) {
+            var polled = consumer.poll(POLL);
+            for (var record : polled) {
                 readAt = System.nanoTime();
                 millis[read++] = (readAt - ByteBuffer.wrap(record.value()).getLong()) / 1e6;
+            }
+            if (commits && !polled.isEmpty()) {
+                consumer.commitSync();
             }
             if (failure.get() != null) {
                 throw new IOException("a record could not be sent: " + failure.get(), failure.get());
@@ -119,7 +151,7 @@ final class SteadyLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        producer.close(Duration.ZERO);
+        producers.forEach(producer -> producer.close(Duration.ZERO));
         consumer.close();
     }
 }

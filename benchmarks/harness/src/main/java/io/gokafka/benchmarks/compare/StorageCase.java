@@ -1,11 +1,11 @@
 package io.gokafka.benchmarks.compare;
 
+import io.gokafka.benchmarks.peer.Directories;
 import io.gokafka.benchmarks.peer.Node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +25,7 @@ enum StorageCase implements Case {
             double[] speeds = new double[COLD_READS];
             Round.Timing timing = round.startTiming();
             for (int i = 0; i < COLD_READS; i++) {
-                dropCache(round.peer().nodes().getFirst().directory());
+                Directories.dropCache(round.peer().nodes().getFirst().directory());
                 long began = System.nanoTime();
                 long bytes = RawConsumer.start(
                                 List.of(new Led(all.getFirst().broker(), topic, List.of(i * 9))), () -> true)
@@ -124,21 +124,9 @@ enum StorageCase implements Case {
     /** Thousand records a second. */
     private static double coldReplay(Round round, String topic) throws IOException, InterruptedException {
         try (TopicReader reader = new TopicReader(round.peer().client(), topic, PARTITIONS)) {
-            dropCache(round.peer().nodes().getFirst().directory());
+            Directories.dropCache(round.peer().nodes().getFirst().directory());
             long began = System.nanoTime();
             return reader.readAll() * 1e6 / (System.nanoTime() - began);
-        }
-    }
-
-    /** GNU dd tells Linux to forget a file's pages, which needs no privilege. */
-    private static void dropCache(Path folder) throws IOException, InterruptedException {
-        String script =
-                "sync -f \"$1\" && find \"$1\" -ignore_readdir_race -type f -size +64k -exec dd if={} iflag=nocache count=0 status=none ';'";
-        if (new ProcessBuilder("sh", "-c", script, "sh", folder.toString())
-                        .start()
-                        .waitFor()
-                != 0) {
-            throw new IOException("cannot drop the page cache of " + folder);
         }
     }
 

@@ -4,9 +4,12 @@ import io.gokafka.benchmarks.report.Figures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 
@@ -16,13 +19,17 @@ final class Turns {
     static final String COMPILING = "compiling, %: ";
 
     private final Figures figures;
-    private final WarmUp warmUp;
+    private final Duration warmUpLimit;
+
+    /** The time that each cluster has left for repetitions of the present case. */
+    private final Map<Round, Duration> warmUpLeft = new HashMap<>();
+
     private final Consumer<String> progress;
     private final List<String> flaws = new ArrayList<>();
 
     Turns(Figures figures, Duration warmUpLimit, Consumer<String> progress) {
         this.figures = figures;
-        this.warmUp = new WarmUp(warmUpLimit, System::nanoTime);
+        this.warmUpLimit = warmUpLimit;
         this.progress = progress;
     }
 
@@ -33,6 +40,7 @@ final class Turns {
 
     /** Every second round has the reverse order. */
     void measure(Case next, List<Round> clusters, int rounds) throws InterruptedException {
+        warmUpLeft.clear();
         for (int round = 1; round <= rounds; round++) {
             figures.nextRound();
             for (Round cluster : round % 2 == 1 ? clusters : clusters.reversed()) {
@@ -43,17 +51,31 @@ final class Turns {
 
     private void measure(Case next, Round cluster, String what) throws InterruptedException {
         try {
-            WarmUp.Run run = warmUp.repeat(() -> told(what, cluster.run(next)));
+            WarmUp.Run run = warmRun(next, cluster, what);
             run.figures().forEach((row, value) -> figures.add(row, cluster.contender(), value));
             run.compiling()
                     .forEach((who, percent) ->
                             figures.add(COMPILING + next.title() + ": " + who, cluster.contender(), percent));
             if (!run.isWarm()) {
-                flaw(what + ": not warm after " + warmUp.limit().toMinutes() + " minutes");
+                flaw(what + ": not warm after " + warmUpLimit.toMinutes() + " minutes");
             }
         } catch (IOException | ExecutionException | IllegalStateException | KafkaException e) {
             flaw(what + ": could not be measured: " + e.getMessage());
         }
+    }
+
+    private WarmUp.Run warmRun(Case next, Round cluster, String what)
+            throws IOException, InterruptedException, ExecutionException {
+        AtomicBoolean warmsUp = new AtomicBoolean(!warmUpLeft.containsKey(cluster));
+        Duration left = warmUpLeft.computeIfAbsent(cluster, _ -> warmUpLimit);
+        long began = System.nanoTime();
+        return new WarmUp(left, System::nanoTime).repeat(() -> {
+            WarmUp.Run run = told(what, cluster.run(next, warmsUp.getAndSet(true)));
+            if (!run.isWarm()) {
+                warmUpLeft.put(cluster, left.minusNanos(System.nanoTime() - began));
+            }
+            return run;
+        });
     }
 
     private WarmUp.Run told(String what, WarmUp.Run run) {

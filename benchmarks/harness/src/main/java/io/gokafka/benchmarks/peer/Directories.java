@@ -13,6 +13,18 @@ public final class Directories {
 
     private Directories() {}
 
+    /** GNU dd tells Linux to forget a file's pages, which needs no privilege. */
+    public static void dropCache(Path folder) throws IOException, InterruptedException {
+        String script =
+                "sync -f \"$1\" && find \"$1\" -ignore_readdir_race -type f -size +64k -exec dd if={} iflag=nocache count=0 status=none ';'";
+        if (new ProcessBuilder("sh", "-c", script, "sh", folder.toString())
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IOException("cannot drop the page cache of " + folder);
+        }
+    }
+
     public static void delete(Path directory) throws IOException {
         List<Path> paths;
         try (Stream<Path> tree = Files.walk(directory)) {

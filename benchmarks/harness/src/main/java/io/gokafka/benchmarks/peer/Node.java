@@ -69,7 +69,7 @@ public final class Node implements AutoCloseable {
     }
 
     /** The last lines that it has printed. */
-    String lastOutput() {
+    public String lastOutput() {
         try (Stream<String> lines = Files.lines(directory.resolve(LOG))) {
             Deque<String> last = new ArrayDeque<>();
             lines.forEach(line -> {
@@ -100,10 +100,24 @@ public final class Node implements AutoCloseable {
 
     /** The CPU time with the compilers' part; throws when the process does not run. */
     public CpuTime cpuTime() throws IOException {
+        return CpuTime.of(running());
+    }
+
+    /** The counts since the process began; throws when the process does not run. */
+    public IoCounters io() throws IOException {
+        return IoCounters.of(running().pid());
+    }
+
+    /** The file with the output of all starts. */
+    public Path log() {
+        return directory.resolve(LOG);
+    }
+
+    private ProcessHandle running() throws IOException {
         if (process == null || !process.isAlive()) {
             throw new IOException("the broker at " + address + " has exited");
         }
-        return CpuTime.of(process.toHandle());
+        return process.toHandle();
     }
 
     /** Its process's resident memory, bytes; 0 when it does not run. Linux only. */

@@ -114,13 +114,20 @@ public final class Figures {
         String cells =
                 contenders.stream().map(c -> " " + cell(values(what, c)) + " |").collect(Collectors.joining());
         String quotients = shown.stream()
-                .map(r -> ratio(what, r))
-                .map(r -> !Double.isFinite(r) ? " - |" : String.format(Locale.ROOT, " %.2f |", r))
+                .map(r -> " " + ratioCell(ratioByRound(what, r)) + " |")
                 .collect(Collectors.joining());
         return "| " + title + " |" + cells + quotients + "\n";
     }
 
-    private static String cell(List<Double> values) {
+    private static String ratioCell(List<Double> ratios) {
+        if (!Double.isFinite(median(ratios))) {
+            return "-";
+        }
+        return Pairs.verdict(ratios) + (ratios.size() == 1 ? "" : " (" + Pairs.range(ratios) + ")");
+    }
+
+    /** The median with the range. */
+    static String cell(List<Double> values) {
         if (values.isEmpty()) {
             return "-";
         }

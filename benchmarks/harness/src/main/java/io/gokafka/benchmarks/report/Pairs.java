@@ -1,5 +1,6 @@
 package io.gokafka.benchmarks.report;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -14,6 +15,9 @@ public record Pairs(Figures figures, Figures.Ratio ratio) {
     /** How often two equal contenders would be said to differ, at most. */
     private static final double CHANCE = 0.05;
 
+    /** Two runs of one contender differ by up to this factor on a shared machine. */
+    private static final double NOISE = 1.25;
+
     /** A table in Markdown of all that was measured. */
     public String table() {
         return "| | " + ratio.to() + " | " + ratio.of() + " | " + ratio.title()
@@ -27,16 +31,26 @@ public record Pairs(Figures figures, Figures.Ratio ratio) {
         if (ratios.isEmpty()) {
             return medians + "- | - | - | |\n";
         }
-        List<Double> sorted = ratios.stream().sorted().toList();
-        return medians + two(Figures.median(ratios)) + " | " + two(sorted.getFirst()) + " to " + two(sorted.getLast())
+        return medians + verdict(ratios) + " | " + range(ratios)
                 + " | "
                 + (differs(ratios) ? "yes" : "no") + " | "
                 + ratios.stream().map(Pairs::two).collect(Collectors.joining(" ")) + " |\n";
     }
 
     private String median(String what, String contender) {
-        double median = Figures.median(figures.values(what, contender));
-        return Double.isNaN(median) ? "-" : Figures.number(median);
+        return Figures.cell(figures.values(what, contender));
+    }
+
+    /** The median of some ratios, or "about equal". Few pairs show a difference only when all pairs agree, and their median is beyond the noise. */
+    static String verdict(List<Double> ratios) {
+        double median = Figures.median(ratios);
+        boolean isClear =
+                (median > NOISE && Collections.min(ratios) > 1) || (median < 1 / NOISE && Collections.max(ratios) < 1);
+        return isClear || differs(ratios) ? two(median) : "about equal";
+    }
+
+    static String range(List<Double> ratios) {
+        return two(Collections.min(ratios)) + " to " + two(Collections.max(ratios));
     }
 
     private static String two(double value) {

@@ -26,7 +26,7 @@ final class FiguresTest {
         assertEquals("""
                 | | theirs | ours | ours / theirs |
                 | --- | ---: | ---: | ---: |
-                | all | 100 (10.00 to 200) | 150 (20.00 to 200) | 2.00 |
+                | all | 100 (10.00 to 200) | 150 (20.00 to 200) | about equal (0.75 to 2.00) |
                 """, figures.table("rate: "));
     }
 

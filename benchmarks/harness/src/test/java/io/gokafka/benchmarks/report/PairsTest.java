@@ -20,12 +20,20 @@ final class PairsTest {
             figures.add("rate", "now", pair[1]);
         }
         assertEquals(
-                "| rate | 100 | 90.00 | 1.10 | 0.90 to 1.20 | no | 1.10 1.20 0.90 |",
+                "| rate | 100 (50.00 to 100) | 90.00 (60.00 to 110) | about equal | 0.90 to 1.20 | no | 1.10 1.20 0.90 |",
                 new Pairs(figures, figures.ratios().getFirst())
                         .table()
                         .lines()
                         .toList()
                         .getLast());
+    }
+
+    @Test
+    void aRatioWithinTheNoiseIsAboutEqual() {
+        assertEquals("about equal", Pairs.verdict(List.of(1.1, 1.2, 1.3)));
+        assertEquals("about equal", Pairs.verdict(List.of(0.5, 0.6, 1.1)));
+        assertEquals("0.60", Pairs.verdict(List.of(0.5, 0.6, 0.9)));
+        assertEquals("1.10", Pairs.verdict(Collections.nCopies(6, 1.1)));
     }
 
     @Test
