@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param reachedByOthers the brokers that this broker cannot reach, but that a reachable broker reaches
  * @param brokenLinks the pairs of running brokers that cannot reach each other
- * @param suspects the brokers that should lead nothing; always fewer than half of the cluster
+ * @param suspects the brokers that should lead nothing; fewer than half of the cluster, and those with {@link Suspicion#INDEX_REBUILD}
  */
 public record ClusterHealth(
         Set<BrokerId> reachedByOthers, List<BrokenLink> brokenLinks, Map<BrokerId, Suspicion> suspects) {
@@ -50,6 +50,8 @@ public record ClusterHealth(
         /** The broker was silent repeatedly, for too short a time to count as dead. */
         FREEZES,
         /** The broker has repeatedly failed to take its leaderships back. */
-        FAILED_HANDOVERS
+        FAILED_HANDOVERS,
+        /** The broker says that it rebuilds its storage's index, and cannot read older records yet. */
+        INDEX_REBUILD
     }
 }

@@ -62,6 +62,12 @@ public interface Consensus extends AutoCloseable {
     default void reportDiskWait(Duration wait) {}
 
     /**
+     * Takes whether this broker rebuilds its storage's index. Meanwhile the {@link #health} of all brokers names this broker as a suspect. One thread
+     * calls this method at each change. The call must not wait.
+     */
+    default void reportIndexRebuild(boolean isRebuilding) {}
+
+    /**
      * Starts this broker's replica of a group. The vote and log in the store are what it remembers of the group.
      *
      * @param spec the group

@@ -24,8 +24,8 @@ public enum ConsensusAbility {
     FENCE("fence"),
     /** {@link Consensus#isolate}. */
     ISOLATE("isolate"),
-    /** {@link Consensus#health} and {@link Consensus#reportDiskWait}. */
-    HEALTH("health", "reportDiskWait"),
+    /** {@link Consensus#health}, {@link Consensus#reportDiskWait} and {@link Consensus#reportIndexRebuild}. */
+    HEALTH("health", "reportDiskWait", "reportIndexRebuild"),
     /** {@link Consensus#throttle}. */
     THROTTLE("throttle"),
     /** {@link Consensus#announceStop}. */

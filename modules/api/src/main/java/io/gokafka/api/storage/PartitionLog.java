@@ -28,6 +28,8 @@ import java.util.function.LongSupplier;
  * <p><b>Damage.</b> A read throws {@link CorruptLogException} when the storage notices that bytes are not what was written, are
  * not there, or cannot be read from the disk. It need not look for that: whoever relies on what was read verifies it ({@link EntryVerifier}).
  *
+ * <p><b>A lost index.</b> While a storage rebuilds its index, a read may wait for its entries; see {@link IndexWaits}.
+ *
  * <p><b>Threading.</b> One thread at a time changes the log ({@code append}, {@code truncateSuffix}, {@code dropPrefix},
  * {@code reset}). {@code sync} may be called by another thread while it does: that is how appends are grouped; and one more
  * may {@code rewrite}. Any number of threads read meanwhile. A reader sees an entry once the {@code append} has returned.

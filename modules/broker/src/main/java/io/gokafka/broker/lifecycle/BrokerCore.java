@@ -23,6 +23,7 @@ import io.gokafka.broker.datadir.LostBrokers;
 import io.gokafka.broker.disk.DiskProbe;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.disk.DiskStates;
+import io.gokafka.broker.disk.IndexWatch;
 import io.gokafka.broker.disk.SlowWrites;
 import io.gokafka.broker.dynamic.CurrentLimits;
 import io.gokafka.broker.dynamic.DynamicSettings;
@@ -192,7 +193,7 @@ final class BrokerCore implements AutoCloseable {
         ClusterDirectory cluster = new ClusterDirectory(config.id(), identity.clusterId(), metadata, hosted, consensus);
         status.wire(cluster, metadata, hosted);
         own.wire(metadata, consensus, cluster.disks());
-        cluster.disks().watch(storage);
+        watchStorage(cluster.disks());
         router.explainStart(status::waitsForMajority);
         topics.adviseBy(cluster);
         parts.add("fencing", new Fencing(directory, identity.clusterId(), metadata, consensus, answers, admission));
@@ -253,6 +254,14 @@ final class BrokerCore implements AutoCloseable {
         status.serve(installed.routes());
         register(directory, endpoints, kernel, status, running, lost, clocks);
         parts.add("readiness", () -> status.suspend(Optional.of("shutting down")));
+    }
+
+    private void watchStorage(DiskStates disks) {
+        disks.watch(storage);
+        IndexWatch index = new IndexWatch(disks, consensus::reportIndexRebuild);
+        parts.add(
+                "index watch",
+                Worker.start("index-watch", IndexWatch.INTERVAL, () -> index.pass(disks.unindexedFiles())));
     }
 
     private void openMetadata(DataDirectory directory, RunningBroker running) {

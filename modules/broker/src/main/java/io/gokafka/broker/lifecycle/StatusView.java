@@ -109,6 +109,10 @@ final class StatusView implements StatusSource {
                 && from.metadata.leader().isEmpty()) {
             return new Readiness.NotReady(RecoveryAdvice.NO_LEADER);
         }
+        Optional<String> rebuild = Optional.ofNullable(from).flatMap(StatusView::indexRebuild);
+        if (readiness instanceof Readiness.NotReady(String why) && rebuild.isPresent()) {
+            return new Readiness.NotReady(why + ": " + rebuild.get());
+        }
         if (readiness instanceof Readiness.NotReady(String why) && waitsForMajority()) {
             return new Readiness.NotReady(why + ": " + RecoveryAdvice.NO_LEADER);
         }
@@ -132,15 +136,21 @@ final class StatusView implements StatusSource {
         return switch (from.directory.disks().of(self)) {
             case FULL -> Optional.of("the disk is full");
             case STALLED -> Optional.of("the disk is stalled");
-            case WELL, SLOW -> Optional.empty();
+            case WELL, SLOW -> indexRebuild(from);
         };
     }
 
-    /** Whether the metadata has no leader, although a usual start would be over by now. */
+    private static Optional<String> indexRebuild(Sources from) {
+        int files = from.directory.disks().unindexedFiles();
+        return files == 0 ? Optional.empty() : Optional.of("the index is being rebuilt; files left: " + files);
+    }
+
+    /** Whether the metadata has no leader, although a usual start would be over by now. A start may also wait for the index. */
     boolean waitsForMajority() {
         Sources from = sources;
         return from != null
                 && from.metadata.leader().isEmpty()
+                && indexRebuild(from).isEmpty()
                 && System.nanoTime() - startedAt > USUAL_START.toNanos();
     }
 

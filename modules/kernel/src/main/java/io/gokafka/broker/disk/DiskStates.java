@@ -69,6 +69,11 @@ public final class DiskStates {
         return storageFigures.get();
     }
 
+    /** How many files this broker's storage still has to index; 0 when the index is complete. */
+    public int unindexedFiles() {
+        return storageFigures().map(StorageFigures::unindexedFiles).orElse(0);
+    }
+
     /** Takes the figures from this broker's storage from now on. */
     public void watch(Storage storage) {
         storageFigures = storage::figures;

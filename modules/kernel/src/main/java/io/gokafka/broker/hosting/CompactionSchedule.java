@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.memory.MemoryBudget;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.compaction.CompactionRate;
 import io.gokafka.broker.config.BrokerConfig.CheckIntervals;
@@ -119,6 +120,9 @@ public final class CompactionSchedule implements AutoCloseable {
     private boolean compact(Partition partition) {
         try (var _ = keys.reserveAnyway(keys.limit())) {
             return partition.compact(keys.limit(), rate, () -> closed);
+        } catch (NotIndexedException e) {
+            LOG.log(Level.DEBUG, "compaction of {0} waits: {1}", partition.name(), e.getMessage());
+            return false;
         } catch (ConsensusException | StorageException e) {
             LOG.log(
                     Level.WARNING,

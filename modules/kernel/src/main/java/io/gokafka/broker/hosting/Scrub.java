@@ -160,7 +160,7 @@ public final class Scrub {
             Replica replica = open.get(log);
             if (replica != null && replica.takesPart() && index <= replica.commitIndex()) {
                 try {
-                    var _ = EntryVerifier.read(replica.log(), index, index, 1);
+                    var _ = EntryVerifier.read(replica.waitingLog(), index, index, 1);
                 } catch (OffsetOutOfRangeException _) {
                     // The entry was dropped meanwhile.
                 } catch (StorageException e) {

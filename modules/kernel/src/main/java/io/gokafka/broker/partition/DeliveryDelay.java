@@ -2,6 +2,7 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.clock.BrokerClock;
@@ -110,6 +111,8 @@ final class DeliveryDelay {
             return from >= committed ? Progress.at(delay, from) : search(delay, from, committed, now);
         } catch (CorruptLogException damage) {
             replica.fail(damage);
+        } catch (NotIndexedException e) {
+            LOG.log(Level.DEBUG, "{0}: {1}", replica.id(), e.getMessage());
         } catch (StorageException e) {
             LOG.log(Level.WARNING, "{0}: cannot find the records that are due: {1}", replica.id(), e.getMessage());
         } catch (IllegalStateException e) {

@@ -5,6 +5,7 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.NotIndexedException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -88,12 +89,16 @@ final class InSyncReplicas {
         if (entry.index() > 0) {
             return entry.index();
         }
-        return entry.baseOffset() < 0
-                ? replica.commitIndex()
-                : replica.log()
-                        .entryAtOffset(entry.baseOffset())
-                        .map(e -> e.lastIndex())
-                        .orElse(replica.commitIndex());
+        try {
+            return entry.baseOffset() < 0
+                    ? replica.commitIndex()
+                    : replica.log()
+                            .entryAtOffset(entry.baseOffset())
+                            .map(e -> e.lastIndex())
+                            .orElse(replica.commitIndex());
+        } catch (NotIndexedException _) {
+            return replica.commitIndex();
+        }
     }
 
     private void look() {

@@ -3,6 +3,7 @@ package io.gokafka.broker.partition;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSegment;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.Snapshot;
 
@@ -66,7 +67,12 @@ final class LogTrim {
         if (start < bounds.startOffset() || (start == bounds.startOffset() && !keepsFreedSegment(log))) {
             return;
         }
-        long wanted = log.entryAtOffset(start).map(EntryPosition::index).orElse(bounds.lastIndex());
+        long wanted;
+        try {
+            wanted = log.entryAtOffset(start).map(EntryPosition::index).orElse(bounds.lastIndex());
+        } catch (NotIndexedException _) {
+            return; // the periodic upkeep trims later
+        }
         if (wanted <= bounds.firstIndex()) {
             return;
         }

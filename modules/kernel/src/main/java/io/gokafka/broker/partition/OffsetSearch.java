@@ -8,7 +8,9 @@ import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.EntryVerifier;
+import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.TermStart;
 import io.gokafka.broker.tier.TierList;
 import java.util.List;
 import java.util.Optional;
@@ -61,10 +63,14 @@ final class OffsetSearch {
 
     /** The result for an offset, with the current term if the offset has no record yet. */
     ListOffsets.Result withTermAt(long offset, long timestamp) {
-        long term = replica.log()
-                .entryAtOffset(offset)
-                .map(EntryPosition::term)
-                .orElse(replica.role().term());
+        LogBounds bounds = replica.log().bounds();
+        long term = replica.role().term();
+        if (offset >= bounds.startOffset() && offset < bounds.endOffset()) {
+            // The terms are in memory, while the log's first entry may cost a read of the disk.
+            for (TermStart start : replica.log().terms()) {
+                term = start.offset() <= offset ? start.term() : term;
+            }
+        }
         return new ListOffsets.Result(offset, timestamp, term);
     }
 

@@ -12,6 +12,7 @@ import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.PlacedSlice;
@@ -167,7 +168,8 @@ public final class PartitionReader {
      * there is none, the last batch is returned, so that a client can advance.
      *
      * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the offset is below the start, or beyond the end of a proven leader;
-     *     {@code NO_LEADER} when the leader cannot prove its leadership, or when damaged batches stop this replica
+     *     {@code NO_LEADER} when the leader cannot prove its leadership, when damaged batches stop this replica, or when the
+     *     storage has not indexed the batches yet
      */
     LogSlice read(long offset, int maxBytes) {
         return read(offset, maxBytes, Isolation.READ_UNCOMMITTED);
@@ -341,6 +343,8 @@ public final class PartitionReader {
             return read.get();
         } catch (CorruptLogException e) {
             throw stop(e);
+        } catch (NotIndexedException e) {
+            throw new RequestException(ErrorCode.NO_LEADER, String.valueOf(e.getMessage()));
         }
     }
 
@@ -376,7 +380,7 @@ public final class PartitionReader {
             try (LogSlice all = log.readEntries(first.get().index(), last.get().index(), enough)) {
                 return all.size() > read;
             }
-        } catch (OffsetOutOfRangeException e) {
+        } catch (OffsetOutOfRangeException | NotIndexedException e) {
             return true;
         }
     }

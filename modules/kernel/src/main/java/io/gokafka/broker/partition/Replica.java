@@ -47,6 +47,7 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
 
     private final LogId id;
     private final ReplicaStore store;
+    private final PartitionLog log;
     private final FreeSpace freeSpace;
     private final FollowerSpace followerSpace;
     private final List<ReplicaListener> listeners = new CopyOnWriteArrayList<>();
@@ -71,6 +72,7 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     private Replica(LogId id, ReplicaStore store, FreeSpace freeSpace) {
         this.id = id;
         this.store = store;
+        this.log = new NonWaitingLog(store.log());
         this.freeSpace = freeSpace;
         this.followerSpace = new FollowerSpace(freeSpace);
     }
@@ -126,8 +128,14 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         return id;
     }
 
+    /** {@inheritDoc} A read throws {@link io.gokafka.api.storage.NotIndexedException} in place of a long wait for the storage's index. */
     @Override
     public PartitionLog log() {
+        return log;
+    }
+
+    /** The log with reads that wait for the storage's index, for a state machine. */
+    public PartitionLog waitingLog() {
         return store.log();
     }
 

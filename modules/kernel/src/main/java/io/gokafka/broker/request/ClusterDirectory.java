@@ -321,6 +321,7 @@ public final class ClusterDirectory {
                 describe(topic.get(), number, starting.servingAmong(consensus.reachable()), Audience.CLIENT);
         List<BrokerId> near = partition.available().stream()
                 .filter(id -> rack.equals(image.racks().get(id)))
+                .filter(id -> health().suspects().get(id) != ClusterHealth.Suspicion.INDEX_REBUILD)
                 .toList();
         if (!partition.leader().equals(Optional.of(self))) {
             return partition.leader().isPresent() && near.contains(self)

@@ -7,6 +7,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.partition.Replica;
@@ -37,6 +38,7 @@ public final class Failures {
             case ConsensusException e -> ofConsensus(e);
             case TimeoutException e ->
                 new RequestException(ErrorCode.TIMEOUT, "the request was not carried out in time; try again");
+            case NotIndexedException e -> simple(ErrorCode.NO_LEADER, e);
             case StorageException e when e.getCause() instanceof ClosedByInterruptException -> stopped();
             case StorageException e -> {
                 LOG.log(Level.ERROR, "storage failed during a request", e);

@@ -6,6 +6,7 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.storage.EntryVerifier;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.StorageException;
@@ -85,7 +86,7 @@ public final class ReplayLog {
     long replay(long from, long to, Consumer<Record> target) {
         EntryRun entries;
         try {
-            entries = EntryVerifier.read(replica.log(), from, to, READ_BYTES);
+            entries = EntryVerifier.read(replica.waitingLog(), from, to, READ_BYTES);
         } catch (OffsetOutOfRangeException | StorageException e) {
             if (replica.log().bounds().firstIndex() > from) {
                 return from - 1;
@@ -132,9 +133,18 @@ public final class ReplayLog {
             // A replica that lacks entries from before an old snapshot is not just a little behind.
             long firstKept = Math.max(appliedIndex - ENTRIES_KEPT, isSnapshotOld() ? snapshotIndex : 0);
             snapshotTaken(appliedIndex, image.length);
-            replica.dropPrefix(Math.max(1, firstKept));
+            dropPrefix(Math.max(1, firstKept));
         } catch (ConsensusException e) {
             logRefusal(appliedIndex, e);
+        }
+    }
+
+    private void dropPrefix(long firstIndex) {
+        try {
+            var _ = replica.log().entryAtIndex(firstIndex); // else the group's thread would wait for the index
+            replica.dropPrefix(firstIndex);
+        } catch (NotIndexedException _) {
+            // The next snapshot drops the entries.
         }
     }
 

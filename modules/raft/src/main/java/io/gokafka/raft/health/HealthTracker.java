@@ -49,9 +49,7 @@ final class HealthTracker {
         Set<BrokerId> reachedByOthers = running(reports);
         reachedByOthers.removeAll(reports.keySet());
         return new ClusterHealth(
-                reachedByOthers,
-                brokenLinks.all(),
-                hasOldPeer ? Map.of() : SuspectRules.suspects(reports.values(), members()));
+                reachedByOthers, brokenLinks.all(), hasOldPeer ? Map.of() : SuspectRules.suspects(reports, members()));
     }
 
     private Set<BrokerId> running(Map<BrokerId, Report> reports) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Exchanges heartbeats with each peer, and decides which peers this broker reaches. The decision needs no third broker, so each broker has a
@@ -76,6 +77,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
     private Map<BrokerId, P> view = Map.of();
     private boolean isRunning;
     private boolean isStopping;
+    private boolean rebuildsIndex;
     private long ticks;
 
     /**
@@ -268,7 +270,11 @@ public final class PeerMonitor<P> implements BrokerHealth {
                 reaches.add(broker);
             }
         });
-        Report now = new Report(reaches, disk.lastingMillis(), isStopping, tracker.complaints(timers.nanos()));
+        Map<BrokerId, Heartbeat.Complaint> complaints = new TreeMap<>(tracker.complaints(timers.nanos()));
+        if (rebuildsIndex) {
+            complaints.put(self, SuspectRules.OWN_INDEX_REBUILD);
+        }
+        Report now = new Report(reaches, disk.lastingMillis(), isStopping, complaints);
         if (!now.equals(report)) {
             report = now;
             links.forEach(this::send);
@@ -309,6 +315,11 @@ public final class PeerMonitor<P> implements BrokerHealth {
     /** See {@link io.gokafka.api.consensus.Consensus#reportDiskWait}. */
     public void reportDiskWait(Duration wait) {
         disk.add(wait, timers.nanos());
+    }
+
+    /** See {@link io.gokafka.api.consensus.Consensus#reportIndexRebuild}. The next tick tells the peers. */
+    public synchronized void reportIndexRebuild(boolean isRebuilding) {
+        rebuildsIndex = isRebuilding;
     }
 
     @Override

@@ -24,6 +24,9 @@ final class SuspectRules {
     private static final Comparator<Complaint> WORST_FIRST =
             Comparator.comparing((Complaint each) -> !each.isOngoing()).thenComparing(Complaint::reason);
 
+    /** What a broker reports of itself. */
+    static final Complaint OWN_INDEX_REBUILD = new Complaint(Suspicion.INDEX_REBUILD, true);
+
     private SuspectRules() {}
 
     /** The brokers that have a slow disk or a broken link now. */
@@ -61,8 +64,19 @@ final class SuspectRules {
                 .getKey();
     }
 
+    /** The rebuild of an index is no guess, so the broker's own report is enough, for any number of brokers. */
+    static Map<BrokerId, Suspicion> suspects(Map<BrokerId, Report> reports, Set<BrokerId> members) {
+        Map<BrokerId, Suspicion> suspects = new HashMap<>(byMajority(reports.values(), members));
+        reports.forEach((broker, report) -> {
+            if (OWN_INDEX_REBUILD.equals(report.complaints().get(broker))) {
+                suspects.putIfAbsent(broker, Suspicion.INDEX_REBUILD);
+            }
+        });
+        return suspects;
+    }
+
     /** The brokers that most reports complain of, and two reports at least. Only a minority of the members is suspect, the worst first. */
-    static Map<BrokerId, Suspicion> suspects(Collection<Report> reports, Set<BrokerId> members) {
+    private static Map<BrokerId, Suspicion> byMajority(Collection<Report> reports, Set<BrokerId> members) {
         Map<BrokerId, List<Complaint>> complaints = new TreeMap<>();
         for (Report report : reports) {
             report.complaints()

@@ -174,6 +174,17 @@ class PeerMonitorTest {
     }
 
     @Test
+    void anyNumberOfBrokersIsSuspectWhileTheyRebuildTheirIndexes() {
+        cluster.get(B).monitor.reportIndexRebuild(true);
+        cluster.get(C).monitor.reportIndexRebuild(true);
+        cluster.pass(1);
+        assertEquals(Map.of(B, Suspicion.INDEX_REBUILD, C, Suspicion.INDEX_REBUILD), cluster.suspects());
+        cluster.get(B).monitor.reportIndexRebuild(false);
+        cluster.pass(1);
+        assertEquals(Map.of(C, Suspicion.INDEX_REBUILD), cluster.suspects());
+    }
+
+    @Test
     void onlyALastingSlowDiskMakesSuspect() {
         cluster.get(C).diskWait = Duration.ofSeconds(2);
         cluster.pass(2);

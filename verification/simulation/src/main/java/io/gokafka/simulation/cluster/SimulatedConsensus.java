@@ -205,6 +205,11 @@ final class SimulatedConsensus implements Consensus, Timers {
         monitor().reportDiskWait(wait);
     }
 
+    @Override
+    public void reportIndexRebuild(boolean isRebuilding) {
+        monitor().reportIndexRebuild(isRebuilding);
+    }
+
     /** The open replicas. */
     Map<LogId, ReplicaStatus> replicas() {
         Map<LogId, ReplicaStatus> all = new LinkedHashMap<>();

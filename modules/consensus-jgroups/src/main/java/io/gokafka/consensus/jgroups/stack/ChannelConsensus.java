@@ -119,6 +119,11 @@ public abstract class ChannelConsensus implements Consensus {
     }
 
     @Override
+    public void reportIndexRebuild(boolean isRebuilding) {
+        channel.monitor().reportIndexRebuild(isRebuilding);
+    }
+
+    @Override
     public void onReachableChange(Consumer<Set<BrokerId>> listener) {
         channel.onReachableChange(listener);
     }

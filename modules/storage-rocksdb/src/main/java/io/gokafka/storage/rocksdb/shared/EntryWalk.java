@@ -1,6 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.EntryPosition;
+import io.gokafka.api.storage.NotIndexedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -87,7 +88,7 @@ final class EntryWalk {
         }
         usedDatabase = true;
         ahead.clear();
-        ahead.addAll(places.index().read(database -> database.chunks(log, number, measure, value, max)));
+        ahead.addAll(places.index().find(log, number, measure, value, max));
         Chunk found = ahead.poll();
         if (found == null || !found.crosses(measure, value)) {
             throw new MissingEntryException(
@@ -181,7 +182,7 @@ final class EntryWalk {
                     break;
                 }
             }
-        } catch (MissingEntryException _) {
+        } catch (MissingEntryException | NotIndexedException _) {
             // The entries so far are served. The next read begins with the missing entry, and reports that entry.
         }
         return extents;

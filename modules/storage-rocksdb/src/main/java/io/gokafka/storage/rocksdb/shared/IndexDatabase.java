@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -43,11 +44,15 @@ final class IndexDatabase implements AutoCloseable {
     private final IndexOptions options;
     private final RocksDB rocks;
     private final Leases leases = new Leases();
+    private final DeletedKeys deleted;
+    private boolean allowsMerges;
 
     private IndexDatabase(Path directory, IndexOptions options, RocksDB rocks) {
         this.directory = directory;
         this.options = options;
         this.rocks = rocks;
+        this.deleted = new DeletedKeys(rocks, options);
+        this.allowsMerges = !options.database().disableAutoCompactions();
     }
 
     /** Opens the database in an existing directory, or creates the database there. */
@@ -195,11 +200,51 @@ final class IndexDatabase implements AutoCloseable {
     }
 
     void deleteSegments(List<IndexKeys.SegmentKey> segments) {
-        write(batch -> {
-            for (IndexKeys.SegmentKey segment : segments) {
-                batch.deleteRange(segment.start(), segment.end());
-            }
+        var _ = use(() -> {
+            deleted.delete(segments, this::lacksLog);
+            return true;
         });
+    }
+
+    private boolean lacksLog(long log) {
+        return walk(cursor -> {
+            cursor.seek(new IndexKeys.SegmentKey(log, 0).start());
+            return !cursor.isThere() || IndexKeys.SegmentKey.of(cursor.key()).log() != log;
+        });
+    }
+
+    /** Whether {@link #isPurgeDue} is worth asking. Never waits, and never throws. */
+    boolean mayPurge() {
+        return deleted.mayBeDue();
+    }
+
+    boolean isPurgeDue() {
+        return use(deleted::isDue);
+    }
+
+    /** See {@link DeletedKeys}. {@link #close} ends a purge. */
+    void purge() {
+        var _ = use(() -> {
+            deleted.purge();
+            return true;
+        });
+    }
+
+    /** The free space that a merge may need. */
+    long mergeBytes() {
+        return Math.min(IndexOptions.MAX_MERGE_BYTES, use(() -> rocks.getLongProperty("rocksdb.live-sst-files-size")));
+    }
+
+    /** Pauses or resumes the merges that RocksDB begins by itself. For one thread at a time. */
+    void allowMerges(boolean allows) {
+        if (allows != allowsMerges) {
+            allowsMerges = use(() -> {
+                rocks.setOptions(MutableColumnFamilyOptions.builder()
+                        .setDisableAutoCompactions(!allows)
+                        .build());
+                return allows;
+            });
+        }
     }
 
     /** Makes all changes durable. */
@@ -251,17 +296,20 @@ final class IndexDatabase implements AutoCloseable {
         return cursor.isThere() && IndexKeys.areAlike(cursor.key(), key);
     }
 
-    private static byte[] bytesOf(long value) {
+    static byte[] bytesOf(long value) {
         return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
     }
 
-    private static long longOf(byte[] bytes) {
+    static long longOf(byte[] bytes) {
         return Decoder.whole(ByteBuffer.wrap(bytes), "a number in the index", ByteBuffer::getLong);
     }
 
     /** Waits for running calls. RocksDB flushes what it can. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (options.purge().isOwningHandle()) {
+            options.purge().setCanceled(true);
+        }
         if (leases.close()) {
             rocks.close();
             options.close();

@@ -14,10 +14,12 @@ import java.util.Arrays;
  * 0,   0,       SUMMARY, file                                 the file's chunks
  * 0,   0,       SALT,    0                                    the salt of the storage that was indexed
  * 0,   0,       GATHERED, file                                a bit for each chunk of the summary that has a copy in a moved file
+ * 0,   0,       DELETED_BYTES, 0                              about how many bytes of deleted segments the tables still hold
  * </pre>
  */
 final class IndexKeys {
     static final byte[] SALT = key(0, 0, 2, 0);
+    static final byte[] DELETED_BYTES = key(0, 0, 4, 0);
     static final byte[] FIRST_LENGTH = key(0, 0, 0, 0);
 
     private static final int PREFIX = 2 * Long.BYTES + 1;

@@ -5,6 +5,7 @@ import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
@@ -20,6 +21,9 @@ final class IndexOptions implements AutoCloseable {
     private static final long MIB = 1L << 20;
     private static final int TABLE_BLOCK = 8 << 10;
 
+    /** The most bytes that a merge writes before the merge deletes its inputs: the flushed tables, and all of the first level. */
+    static final long MAX_MERGE_BYTES = 128 * MIB;
+
     private final Deque<RocksObject> objects = new ArrayDeque<>();
     private final Options database = own(new Options());
 
@@ -29,7 +33,14 @@ final class IndexOptions implements AutoCloseable {
     private final ReadOptions uncached = own(new ReadOptions().setFillCache(false));
     private final FlushOptions flush = own(new FlushOptions().setWaitForFlush(true));
 
+    /** A deletion frees nothing until the last level is written again. */
+    private final CompactRangeOptions purge = own(new CompactRangeOptions()
+            .setExclusiveManualCompaction(false)
+            .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized));
+
     IndexOptions(RocksSettings settings) {
+        purge.setCanceled(false); // a running purge sees only a flag that was set before its start
+
         LRUCache cache = own(new LRUCache(settings.memory()));
         database.setCreateIfMissing(true).setParanoidChecks(true).setMaxBgErrorResumeCount(0);
         // Else the memory for the tables' own indexes would grow with the data.
@@ -40,6 +51,7 @@ final class IndexOptions implements AutoCloseable {
         database.setCompressionType(CompressionType.LZ4_COMPRESSION);
         database.setWriteBufferManager(own(new WriteBufferManager(settings.writeBuffers(), cache)));
         database.setWriteBufferSize(Math.max(MIB, settings.writeBuffers() / 4)).setTargetFileSizeBase(16 * MIB);
+        database.setMaxBytesForLevelBase(MAX_MERGE_BYTES / 2).setMaxCompactionBytes(MAX_MERGE_BYTES / 2);
         database.setMaxOpenFiles(FileDescriptors.ofStorage(settings.maxOpenFiles()) / 2);
         database.setMaxBackgroundJobs(2)
                 .setBytesPerSync(MIB)
@@ -62,6 +74,10 @@ final class IndexOptions implements AutoCloseable {
     /** For what is read once, and would only drive other blocks out of the cache. */
     ReadOptions uncached() {
         return uncached;
+    }
+
+    CompactRangeOptions purge() {
+        return purge;
     }
 
     FlushOptions flush() {

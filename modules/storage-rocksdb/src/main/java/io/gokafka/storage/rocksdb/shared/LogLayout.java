@@ -123,6 +123,13 @@ record LogLayout(
         return new LogLayout(index, offset, kept, active, firstTime, terms.from(index, offset, false), compactedIndex);
     }
 
+    LogLayout withFirstSize(long bytes) {
+        Segment first = segment(0).withSize(bytes);
+        return sealed.isEmpty()
+                ? new LogLayout(firstIndex, startOffset, sealed, first, firstTime, terms, compactedIndex)
+                : replaced(0, 1, first);
+    }
+
     /** Has one segment in the place of some sealed segments. */
     LogLayout replaced(int from, int count, Segment written) {
         List<Segment> changed = joined(sealed.subList(0, from), written, sealed.subList(from + count, sealed.size()));

@@ -1,9 +1,15 @@
 package io.gokafka.storage.rocksdb.shared;
 
+import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.IndexWaits;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.support.LogChecks;
 
 /** Takes entries away from a log, by one durable frame each time. The bytes stay until the {@link Reclaimer} frees them. For the one thread that changes the log. */
 record LogTrimmer(OpenLog log, LogReader reader) {
+    /** The index forgets only whole segments. An active segment that keeps losing entries never grows full, so it is sealed after so many. */
+    private static final int MAX_DROPPED_OF_ACTIVE = 100_000;
+
     void truncateSuffix(long fromIndex) {
         var _ = log.change(view -> new LogChecks(log.id(), view.bounds()).truncates(fromIndex)
                 && commit(truncated(view.image().layout(), fromIndex), true));
@@ -14,20 +20,28 @@ record LogTrimmer(OpenLog log, LogReader reader) {
         if (from == layout.firstIndex()) {
             return empty(from, layout.startOffset(), layout.terms().previousTerm(), layout.compactedIndex());
         }
+        Segment last = layout.segment(layout.first(segment -> segment.nextIndex() >= from));
         return layout.truncated(
-                reader.walkFrom(from - 1, LogTrimmer::upToHere), log.writer().newNumber());
+                last.nextIndex() == from ? last : reader.walkFrom(from, LogTrimmer::beforeHere),
+                log.writer().newNumber());
     }
 
-    /** The walk's segment, cut after the walk's entry. */
-    private static Segment upToHere(EntryWalk walk) {
+    /** The walk's segment, cut before the walk's entry. Looks up no earlier entry, which a rebuild of the index may reach only much later. */
+    private static Segment beforeHere(EntryWalk walk) {
         Segment whole = walk.segment();
-        Chunk.Mark end = walk.after();
-        long size = whole.size();
-        while (!walk.isLastOfSegment() && walk.next()) {
-            size -= walk.size();
-        }
+        Chunk.Mark end = walk.before();
+        long size = whole.size() - bytesBefore(whole.nextIndex(), walk);
         return new Segment(
                 whole.number(), whole.firstIndex(), whole.baseOffset(), end.index(), end.offset(), size, end.time());
+    }
+
+    /** The bytes from the walk's entry to before a later entry. */
+    private static long bytesBefore(long index, EntryWalk walk) {
+        long bytes = walk.size();
+        while (walk.after().index() < index && walk.next()) {
+            bytes += walk.size();
+        }
+        return bytes;
     }
 
     void dropPrefix(long firstIndex) {
@@ -52,7 +66,25 @@ record LogTrimmer(OpenLog log, LogReader reader) {
             return layout.startingAt(firstIndex, segment.baseOffset());
         }
         Chunk.Mark start = reader.walkFrom(firstIndex, EntryWalk::before);
-        return layout.startingAt(start.index(), start.offset());
+        LogLayout shorter = layout.startingAt(start.index(), start.offset())
+                .withFirstSize(sizeFrom(start.index(), segment, Math.max(layout.firstIndex(), segment.firstIndex())));
+        return start.index() - shorter.active().firstIndex() >= MAX_DROPPED_OF_ACTIVE
+                ? shorter.truncated(shorter.active(), log.writer().newNumber())
+                : shorter;
+    }
+
+    /** What is left of a segment's size from an entry on. Measures the dropped entries or the kept entries, whichever are fewer. */
+    private long sizeFrom(long index, Segment segment, long formerFirst) {
+        if (index == formerFirst) {
+            return segment.size();
+        }
+        try {
+            return IndexWaits.refuse(() -> index - formerFirst < segment.nextIndex() - index
+                    ? segment.size() - reader.walkFrom(formerFirst, walk -> bytesBefore(index, walk))
+                    : reader.walkFrom(index, walk -> bytesBefore(segment.nextIndex(), walk)));
+        } catch (CorruptLogException | NotIndexedException _) {
+            return segment.size(); // a size that is too large must not hold up the deletion
+        }
     }
 
     void reset(long firstIndex, long startOffset, long previousTerm) {

@@ -1,6 +1,8 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.CorruptLogException;
+import io.gokafka.api.storage.IndexWaits;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.storage.rocksdb.common.NativeCalls;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
@@ -14,7 +16,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link IndexDatabase} true to the complete files. Files that the database lacks are read in the background. A database that is damaged, or
- * belongs to other files, is replaced by an empty database and filled in the same way. Look-ups wait meanwhile.
+ * belongs to other files, is replaced by an empty database and filled in the same way.
+ *
+ * <p>Any copy of an entry serves, so an incomplete database can tell where an entry is ({@link #find}). Only a complete database can tell that
+ * an entry is missing, or that a file is needless ({@link #read}).
  *
  * <p>Safe for use by several threads.
  */
@@ -54,6 +61,7 @@ final class OffsetIndex implements AutoCloseable {
     private final SharedFiles files;
     private final Health health;
     private final Worker worker;
+    private final Worker purges;
 
     /** Guards the next four fields, and all changes of the database. Fair, so that a checkpoint gets in between two files of a rebuild. */
     private final ReentrantLock changing = new ReentrantLock(true);
@@ -67,7 +75,7 @@ final class OffsetIndex implements AutoCloseable {
     /** Guards the changes of the next three fields. */
     private final ReentrantLock status = new ReentrantLock();
 
-    private final Condition completed = status.newCondition();
+    private final Condition progressed = status.newCondition();
     private volatile boolean isComplete;
     private volatile boolean isDamaged;
     private volatile long generation;
@@ -84,6 +92,7 @@ final class OffsetIndex implements AutoCloseable {
         this.firstIncompleteFile = firstIncompleteFile;
         this.database = openOrReplace();
         this.worker = new Worker(executor, this::catchUp);
+        this.purges = new Worker(executor, this::purge);
     }
 
     /** @param firstIncompleteFile the file of the checkpoint; this file and the later files come by {@link #add} */
@@ -113,7 +122,10 @@ final class OffsetIndex implements AutoCloseable {
     }
 
     private IndexDatabase openChecked() throws IOException {
-        IndexDatabase opened = IndexDatabase.open(options.directory(), options.settings(), !options.isScratch());
+        IndexDatabase opened = IndexDatabase.open(
+                options.directory(),
+                options.settings(),
+                !options.isScratch() && hasFreeBytes(IndexOptions.MAX_MERGE_BYTES));
         try {
             NavigableMap<Integer, Long> indexed = opened.files();
             if (!opened.claim(options.salt()) || indexed.ceilingKey(firstIncompleteFile) != null) {
@@ -122,9 +134,9 @@ final class OffsetIndex implements AutoCloseable {
             checkLengths(indexed);
             filesAtOpening = indexed;
             unindexed.clear();
-            files.all().stream()
-                    .filter(file -> file < firstIncompleteFile && !indexed.containsKey(file))
-                    .forEach(unindexed::add);
+            NavigableSet<Integer> lacking = new TreeSet<>(files.all().headSet(firstIncompleteFile));
+            lacking.removeAll(indexed.keySet());
+            queueNewestFirst(lacking);
             filesLeft = unindexed.size();
         } catch (IOException | RuntimeException e) {
             opened.close();
@@ -133,11 +145,23 @@ final class OffsetIndex implements AutoCloseable {
         if (unindexed.size() > FEW_FILES && !options.isScratch()) {
             LOG.log(
                     Level.WARNING,
-                    "the index in {0} lacks {1} files; reads of older records wait until those files are indexed",
+                    "the index in {0} lacks {1} files; the broker indexes them in the background, the newest first",
                     options.directory(),
                     unindexed.size());
         }
         return opened;
+    }
+
+    /** A start, followers and most consumers need only the newest entries. Appended files count up, and moved files count down. */
+    private void queueNewestFirst(NavigableSet<Integer> lacking) {
+        while (!lacking.isEmpty()) {
+            if (!LogFolder.isMoved(lacking.last())) {
+                unindexed.add(lacking.removeLast());
+            }
+            if (!lacking.isEmpty() && LogFolder.isMoved(lacking.first())) {
+                unindexed.add(lacking.removeFirst());
+            }
+        }
     }
 
     /** A file that was cut when it was indexed may be whole again. The entries that the index lacks would be deleted with that file. */
@@ -167,7 +191,7 @@ final class OffsetIndex implements AutoCloseable {
         return filesAtOpening;
     }
 
-    /** How many files are still to be read before look-ups are answered. Never waits. */
+    /** How many files are still to be read before the database is complete. Never waits. */
     int unindexedFiles() {
         return isComplete ? 0 : Math.max(1, filesLeft);
     }
@@ -184,46 +208,78 @@ final class OffsetIndex implements AutoCloseable {
 
     /** Reads the database once the database has all complete files. Damage of the database never reaches the caller as such. */
     <T> T read(Function<IndexDatabase, T> read) {
-        for (int rebuilds = 0; ; rebuilds++) {
-            long seen = awaitComplete();
-            IndexDatabase used = database;
+        return read(read, _ -> Optional.empty());
+    }
+
+    /**
+     * As {@link IndexDatabase#chunks}, but waits only until the first chunk's file is indexed.
+     *
+     * @throws NotIndexedException see {@link IndexWaits}
+     */
+    List<Chunk> find(long log, long segment, Chunk.Measure measure, long value, int max) {
+        Function<IndexDatabase, List<Chunk>> lookUp = used -> used.chunks(log, segment, measure, value, max);
+        // A chunk of a deleted file may have a copy in a file that is not indexed yet.
+        return read(
+                lookUp,
+                incomplete -> Optional.of(lookUp.apply(incomplete).stream()
+                                .takeWhile(chunk -> files.has(chunk.file()))
+                                .toList())
+                        .filter(chunks -> !chunks.isEmpty() && chunks.getFirst().crosses(measure, value)));
+    }
+
+    private <T> T read(Function<IndexDatabase, T> ofComplete, Function<IndexDatabase, Optional<T>> ofIncomplete) {
+        int rebuilds = 0;
+        while (true) {
+            long seen = generation;
+            int left = filesLeft;
+            boolean wasComplete = isComplete;
+            Optional<T> result = Optional.empty();
             try {
-                T result = NativeCalls.call(() -> read.apply(used));
-                if (generation == seen) { // else the answer may be that of a new, empty database
-                    return result;
+                if (!isDamaged) {
+                    IndexDatabase used = database;
+                    result = NativeCalls.call(
+                            () -> wasComplete ? Optional.of(ofComplete.apply(used)) : ofIncomplete.apply(used));
                 }
             } catch (CorruptLogException e) {
-                if (rebuilds >= MAX_REBUILDS) {
+                if (rebuilds++ >= MAX_REBUILDS) {
                     throw health.fail("the index was damaged again and again; check the disk", e);
                 }
                 markDamaged(seen, e);
             } catch (StorageException e) {
-                if (generation == seen) {
+                if (!isDamaged && generation == seen) {
                     throw e;
                 }
             }
+            if (result.isPresent() && generation == seen) { // else the answer may be that of a new, empty database
+                return result.get();
+            }
+            awaitProgress(left);
         }
     }
 
-    /** Returns the generation that is complete. */
-    private long awaitComplete() {
-        while (true) {
-            long seen = generation;
-            if (isComplete) {
-                return seen;
-            }
+    private void awaitProgress(int left) {
+        do {
             health.check();
             worker.request();
+            if (IndexWaits.areRefused() && unindexedFiles() > filesOfACrash()) {
+                throw new NotIndexedException("this broker rebuilds its index, and has not reached these records yet ("
+                        + filesLeft + " files are left); try again");
+            }
             status.lock();
             try {
-                var _ = isComplete || completed.await(HEALTH_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = isComplete || filesLeft != left || progressed.await(HEALTH_CHECK_MILLIS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new StorageException("the wait for the index was interrupted", e);
             } finally {
                 status.unlock();
             }
-        }
+        } while (!isComplete && filesLeft == left);
+    }
+
+    /** A crash takes about so many files out of the index. Every reader waits for so few files. */
+    private long filesOfACrash() {
+        return options.settings().maxWal() / options.settings().fileSize() + 2;
     }
 
     private void markDamaged(long seen, CorruptLogException damage) {
@@ -231,6 +287,7 @@ final class OffsetIndex implements AutoCloseable {
         try {
             if (generation == seen && !isDamaged) {
                 logDamage(damage);
+                filesLeft = files.all().size();
                 isComplete = false;
                 isDamaged = true;
                 generation = seen + 1;
@@ -259,7 +316,9 @@ final class OffsetIndex implements AutoCloseable {
         }
     }
 
+    /** A flush may begin a merge, and a merge that runs out of space would fail all logs. */
     private void flush() {
+        database.allowMerges(!options.isScratch() && hasFreeBytes(database.mergeBytes()));
         database.flush();
         unflushedBytes = 0;
     }
@@ -296,6 +355,43 @@ final class OffsetIndex implements AutoCloseable {
         });
     }
 
+    private boolean hasFreeBytes(long bytes) {
+        try {
+            return files.folder().freeBytes() >= bytes;
+        } catch (IOException e) {
+            throw new StorageException("cannot find out the free space of " + options.directory(), e);
+        }
+    }
+
+    /** Frees the space of deleted segments. That takes space first, so the reserve may be given up. The next change repeats a purge that lacks space. */
+    private boolean purge() {
+        long seen = generation;
+        IndexDatabase used = database;
+        try {
+            if (health.isWorking() && isComplete && used.isPurgeDue()) {
+                ReserveFile reserve =
+                        ReserveFile.beside(files.folder(), options.settings().fileSize());
+                if (reserve.availableBytes() >= used.mergeBytes()) {
+                    reserve.makeRoom(used.mergeBytes());
+                    used.purge();
+                    return true;
+                }
+            }
+        } catch (CorruptLogException e) {
+            markDamaged(seen, e);
+            worker.request();
+        } catch (IOException | StorageException e) {
+            if (health.isWorking() && generation == seen) {
+                LOG.log(
+                        Level.WARNING,
+                        "cannot free space in {0}, and will try again: {1}",
+                        options.directory(),
+                        e.getMessage());
+            }
+        }
+        return false;
+    }
+
     /** Forgets segments that no log has, and whose end is durable. */
     void deleteSegments(List<IndexKeys.SegmentKey> segments) {
         var _ = change(() -> {
@@ -320,11 +416,14 @@ final class OffsetIndex implements AutoCloseable {
             changing.unlock();
             if (isDamaged) {
                 worker.request();
+            } else if (isComplete && !options.isScratch() && database.mayPurge()) {
+                purges.request();
             }
         }
     }
 
-    private boolean catchUp() {
+    /** Indexes one file, and returns whether more is to be done. For the worker, and for tests. */
+    boolean catchUp() {
         try {
             return health.isWorking() && !isComplete && (change(this::indexNextFile) || !isComplete);
         } catch (RuntimeException | Error e) {
@@ -352,7 +451,7 @@ final class OffsetIndex implements AutoCloseable {
         } catch (IOException | CorruptLogException e) {
             throw health.fail("cannot index the shared log", e);
         }
-        return !unindexed.isEmpty() || !complete();
+        return !publishProgress();
     }
 
     /** A read error may pass, so what the disk could not read is never deleted. A file of which nothing is readable stays unindexed. */
@@ -380,12 +479,13 @@ final class OffsetIndex implements AutoCloseable {
         }
     }
 
-    private boolean complete() {
+    /** Returns whether the database is complete. */
+    private boolean publishProgress() {
         status.lock();
         try {
-            isComplete = !isDamaged;
+            isComplete = !isDamaged && unindexed.isEmpty();
             rebuildsInARow = isComplete ? 0 : rebuildsInARow;
-            completed.signalAll();
+            progressed.signalAll();
             return isComplete;
         } finally {
             status.unlock();

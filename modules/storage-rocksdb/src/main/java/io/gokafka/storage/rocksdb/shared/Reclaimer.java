@@ -122,7 +122,8 @@ final class Reclaimer {
             return true;
         }
         reserve.resize(
-                survey.files().values().stream().mapToLong(FileUsage::length).sum());
+                survey.files().values().stream().mapToLong(FileUsage::length).sum(),
+                places.index().read(IndexDatabase::mergeBytes));
         return false;
     }
 

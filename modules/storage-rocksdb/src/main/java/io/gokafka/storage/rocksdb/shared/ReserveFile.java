@@ -10,11 +10,12 @@ import java.util.SplittableRandom;
 
 /**
  * Holds some space back. Freeing space takes space first: for a checkpoint, for a flush of the index, and for the live bytes of a rewritten file. The
- * reserve is 2 MiB and a sixteenth of the shared files, and at most a little more than one file.
+ * reserve is 2 MiB and a sixteenth of the shared files, and at most a little more than one file. The room for one merge of the index comes on top.
  *
- * <p>For one thread at a time.
+ * <p>One thread resizes the reserve. Any thread may give the reserve up.
  */
 record ReserveFile(Path path, long fileBytes) {
+    private static final String NAME = "reserve";
     private static final int PART = 16;
     private static final long MIN_BYTES = 2L << 20;
     private static final int BLOCK = 256 << 10;
@@ -23,7 +24,11 @@ record ReserveFile(Path path, long fileBytes) {
     private static final int ROOM = 4;
 
     static ReserveFile in(Path directory, long fileBytes) {
-        return new ReserveFile(directory.resolve("reserve"), fileBytes);
+        return new ReserveFile(directory.resolve(NAME), fileBytes);
+    }
+
+    static ReserveFile beside(LogFolder folder, long fileBytes) {
+        return new ReserveFile(folder.path().resolveSibling(NAME), fileBytes);
     }
 
     /** The free bytes of the disk, and those of the reserve. */
@@ -49,8 +54,8 @@ record ReserveFile(Path path, long fileBytes) {
     }
 
     /** The bytes are random, because a file system that compresses would hold no space back for zeros. */
-    void resize(long storedBytes) throws IOException {
-        long wanted = minBytes() + Math.min(storedBytes / PART, fileBytes + 2 * fileBytes / PART);
+    void resize(long storedBytes, long mergeBytes) throws IOException {
+        long wanted = minBytes() + mergeBytes + Math.min(storedBytes / PART, fileBytes + 2 * fileBytes / PART);
         long size = Math.max(0, Disk.sizeOf(path));
         if (size > 2 * wanted) {
             var _ = release();

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  *
  * @param number no other segment of the storage ever has this number
  * @param firstIndex of its first entry, which may have been dropped since
- * @param size bytes of its batches, dropped ones included
+ * @param size bytes of its batches, without the dropped batches that {@link LogTrimmer} has measured
  * @param highestTime the highest timestamp of its entries with offsets, dropped ones included; -1 when there is none
  */
 record Segment(
@@ -30,6 +30,10 @@ record Segment(
                 batch.nextOffset(),
                 size + batch.sizeInBytes(),
                 Run.highestWith(highestTime, batch));
+    }
+
+    Segment withSize(long bytes) {
+        return new Segment(number, firstIndex, baseOffset, nextIndex, nextOffset, bytes, highestTime);
     }
 
     /** The empty segment that follows this segment. */

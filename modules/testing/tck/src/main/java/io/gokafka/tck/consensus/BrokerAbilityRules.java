@@ -103,6 +103,26 @@ public interface BrokerAbilityRules extends HasCluster {
         }
     }
 
+    /** The other brokers learn when the rebuild of an index begins, and when the rebuild ends. */
+    @Test
+    default void aBrokerIsSuspectWhileItRebuildsItsIndex() {
+        List<TestReplica> replicas = startInSync();
+        TestReplica rebuilding = replicas.getFirst();
+        Consensus observer = consensusOf(replicas.getLast());
+
+        consensusOf(rebuilding).reportIndexRebuild(true);
+        if (claims(ConsensusAbility.HEALTH)) {
+            Await.until(
+                    rebuilding.broker() + " is suspect",
+                    () -> observer.health().suspects().get(rebuilding.broker())
+                            == ClusterHealth.Suspicion.INDEX_REBUILD);
+        }
+        consensusOf(rebuilding).reportIndexRebuild(false);
+        Await.until(
+                "the rebuild has ended",
+                () -> !observer.health().suspects().containsValue(ClusterHealth.Suspicion.INDEX_REBUILD));
+    }
+
     /** The other brokers and their listeners learn of a disk that stays slow. */
     @Test
     default void aBrokerWithASlowDiskBecomesSuspect() {

@@ -19,8 +19,11 @@ public final class HealthText {
                                 "The link between brokers " + link.one() + " and " + link.other()
                                         + " is broken, although both brokers run. Check the route, the firewall and the MTU between their raft addresses."));
         new TreeMap<>(health.suspects())
-                .forEach((broker, reason) -> lines.add(
-                        "Broker " + broker + " is suspect until it has been well for a while: " + explain(reason)));
+                .forEach((broker, reason) -> lines.add("Broker " + broker
+                        + (reason == Suspicion.INDEX_REBUILD
+                                ? " is suspect: "
+                                : " is suspect until it has been well for a while: ")
+                        + explain(reason)));
         return lines;
     }
 
@@ -29,6 +32,8 @@ public final class HealthText {
             case BROKEN_LINK -> "a link to another broker broke. Check the network.";
             case SLOW_DISK ->
                 "its disk was slow, while the other disks were quick. Check the volume and its I/O limit.";
+            case INDEX_REBUILD ->
+                "the broker rebuilds its index, and cannot read older records yet. Wait for the end of the rebuild.";
             case DROP_OUTS -> "the broker dropped out repeatedly. Check its log, its host and its network.";
             case FREEZES -> "the broker froze repeatedly. Check its heap, its CPU limit and swapping.";
             case FAILED_HANDOVERS ->

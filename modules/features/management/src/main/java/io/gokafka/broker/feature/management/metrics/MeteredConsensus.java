@@ -87,6 +87,11 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
     }
 
     @Override
+    public void reportIndexRebuild(boolean isRebuilding) {
+        consensus.reportIndexRebuild(isRebuilding);
+    }
+
+    @Override
     public boolean throttle(Throttles throttles) {
         return consensus.throttle(throttles);
     }

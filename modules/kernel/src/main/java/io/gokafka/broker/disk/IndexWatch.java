@@ -1,0 +1,76 @@
+package io.gokafka.broker.disk;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Tells the operator and the other brokers of a rebuild of the storage's index.
+ *
+ * <p>Threading: for one thread, which calls {@link #pass} at each {@link #INTERVAL}.
+ */
+public final class IndexWatch {
+    /** The time between two passes. */
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final System.Logger LOG = System.getLogger(IndexWatch.class.getName());
+
+    /** Each start after a crash indexes a few files. Those are not worth a handover. */
+    private static final int QUIET_PASSES = 3;
+
+    private static final int PASSES_OF_A_LOG_LINE = 60;
+
+    private final DiskStates disks;
+    private final Consumer<Boolean> onRebuild;
+    private long passes;
+    private int mostFiles;
+
+    /** @param onRebuild is told when a rebuild has lasted for some seconds, and when that rebuild has ended */
+    public IndexWatch(DiskStates disks, Consumer<Boolean> onRebuild) {
+        this.disks = disks;
+        this.onRebuild = onRebuild;
+    }
+
+    /** Takes how many files the storage still has to index. */
+    public void pass(int filesLeft) {
+        if (filesLeft == 0) {
+            end();
+            return;
+        }
+        mostFiles = Math.max(mostFiles, filesLeft);
+        if (passes == QUIET_PASSES) {
+            onRebuild.accept(true);
+        }
+        if (passes >= QUIET_PASSES) {
+            String progress = progress(filesLeft);
+            disks.warn(
+                    "index",
+                    Optional.of("It rebuilds its index: " + progress
+                            + ". No record is lost. Until the end, it cannot read older records, and frees no space."));
+            if (passes % PASSES_OF_A_LOG_LINE == QUIET_PASSES) {
+                LOG.log(Level.INFO, "the index is being rebuilt: {0}", progress);
+            }
+        }
+        passes++;
+    }
+
+    private String progress(int filesLeft) {
+        String files = filesLeft + " of " + mostFiles + " files are left";
+        int done = mostFiles - filesLeft;
+        return done == 0
+                ? files
+                : files + ", about "
+                        + (INTERVAL.multipliedBy(passes * filesLeft / done).toMinutes() + 1) + " min";
+    }
+
+    private void end() {
+        if (passes > QUIET_PASSES) {
+            onRebuild.accept(false);
+            disks.warn("index", Optional.empty());
+            LOG.log(Level.INFO, "the index is complete again");
+        }
+        passes = 0;
+        mostFiles = 0;
+    }
+}
