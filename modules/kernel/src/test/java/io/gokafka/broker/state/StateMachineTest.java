@@ -15,6 +15,7 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.MemoryDisk;
+import io.gokafka.broker.partition.ReplayBound;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
@@ -88,6 +89,22 @@ final class StateMachineTest {
 
     private static ErrorCode code(CompletableFuture<?> failed) {
         return assertInstanceOf(RequestException.class, Await.failure(failed)).code();
+    }
+
+    @Test
+    void anOldEntryGetsASnapshotThatDropsNothing() {
+        for (int i = 0; i < 1100; i++) {
+            var _ = Await.result(add("a"));
+        }
+        AtomicLong nanos = new AtomicLong();
+        ReplayBound bound =
+                new ReplayBound(true, () -> nanos.addAndGet(Duration.ofHours(1).toNanos()));
+        bound.pass(List.of(replica.unsaved()));
+        bound.pass(List.of(replica.unsaved()));
+
+        assertEquals(Map.of("a", 1100), counts());
+        assertEquals(replica.commitIndex(), replica.snapshot().orElseThrow().index());
+        assertEquals(1, replica.log().bounds().firstIndex());
     }
 
     @Test

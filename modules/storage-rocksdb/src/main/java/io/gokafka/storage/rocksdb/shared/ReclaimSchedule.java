@@ -13,6 +13,7 @@ final class ReclaimSchedule implements AutoCloseable {
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(30);
     private static final int PAUSES_FOR_A_SURVEY = 20;
+    private static final int FILES_OF_A_PAUSE = 128;
 
     /** A pass finds nothing new while these stay the same. */
     private record Progress(long releases, int indexedFiles, boolean isFull) {}
@@ -39,6 +40,7 @@ final class ReclaimSchedule implements AutoCloseable {
         Progress seen = new Progress(-1, 0, false);
         long nextPass = System.nanoTime();
         try {
+            awaitStart();
             while (health.isWorking()) {
                 Thread.sleep(Duration.ofNanos(Math.clamp(
                         PAUSES_FOR_A_SURVEY * reclaimer.surveyTime().toNanos(), PAUSE.toNanos(), MAX_PAUSE.toNanos())));
@@ -53,6 +55,14 @@ final class ReclaimSchedule implements AutoCloseable {
             }
         } catch (InterruptedException _) {
             // closed
+        }
+    }
+
+    /** The first pass reads the summary of each file. On a large broker that pass leaves the disk to the starting replicas, unless space is awaited. */
+    private void awaitStart() throws InterruptedException {
+        long pauses = Math.min(places.files().all().size() / FILES_OF_A_PAUSE, MAX_PAUSE.dividedBy(PAUSE));
+        for (long left = pauses; left > 0 && !reclaimer.isSpaceAwaited(); left--) {
+            Thread.sleep(PAUSE);
         }
     }
 
