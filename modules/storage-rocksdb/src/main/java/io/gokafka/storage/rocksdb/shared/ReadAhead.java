@@ -135,12 +135,13 @@ final class ReadAhead implements AutoCloseable {
     }
 
     private void addNeeded(List<PageCache.Range> ranges, long log, int file, long from, long to) {
-        for (long block = from - from % SharedBlocks.BLOCK_BYTES; block < to; block += SharedBlocks.BLOCK_BYTES) {
+        int size = SharedBlocks.blockBytes(file);
+        for (long block = from - from % size; block < to; block += size) {
             long start = Math.max(from, block);
-            long end = Math.min(to, block + SharedBlocks.BLOCK_BYTES);
+            long end = Math.min(to, block + size);
             switch (blocks.want(log, Place.of(file, block), end - start)) {
                 case OWN_BYTES -> add(ranges, start, end);
-                case WHOLE_BLOCK -> add(ranges, block, block + SharedBlocks.BLOCK_BYTES);
+                case WHOLE_BLOCK -> add(ranges, block, block + size);
                 case NOTHING -> {}
             }
         }

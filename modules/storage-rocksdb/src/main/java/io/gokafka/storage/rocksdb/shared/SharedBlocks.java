@@ -18,8 +18,11 @@ final class SharedBlocks {
     /** The page cache may drop a block, so a block that was read is soon forgotten. */
     static final Duration MEMORY = Duration.ofSeconds(1);
 
-    /** A whole block takes about as long as this many bytes in small reads. */
-    private static final int ENOUGH_BYTES = BLOCK_BYTES / 8;
+    /** A moved file has the logs of a topic side by side, so a larger block would mostly add other topics. */
+    private static final int MOVED_BLOCK_BYTES = 64 << 10;
+
+    /** A whole block takes about as long as this part of its bytes in small reads. */
+    private static final int ENOUGH_DIVISOR = 8;
 
     private static final int MAX_BLOCKS = 8192;
 
@@ -49,6 +52,10 @@ final class SharedBlocks {
         this.clearedAt = nanos.getAsLong();
     }
 
+    static int blockBytes(int file) {
+        return LogFolder.isMoved(file) ? MOVED_BLOCK_BYTES : BLOCK_BYTES;
+    }
+
     /** To be called before each reader's wishes. */
     void forgetIfOld() {
         if (nanos.getAsLong() - clearedAt >= MEMORY.toNanos() || blocks.size() > MAX_BLOCKS) {
@@ -64,7 +71,7 @@ final class SharedBlocks {
             return Need.NOTHING;
         }
         block.wantedBytes += Math.max(bytes, PAGE_BYTES);
-        block.isRead = log != block.firstLog && block.wantedBytes >= ENOUGH_BYTES;
+        block.isRead = log != block.firstLog && block.wantedBytes >= blockBytes(Place.file(place)) / ENOUGH_DIVISOR;
         return block.isRead ? Need.WHOLE_BLOCK : Need.OWN_BYTES;
     }
 }
