@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** All that the index learns of one complete file. */
 record IndexedFile(int file, long length, List<Chunk> chunks) {
@@ -13,6 +14,33 @@ record IndexedFile(int file, long length, List<Chunk> chunks) {
      * @param isReadable false when the file is missing, or the disk could not read a part of the file
      */
     record Scan(IndexedFile found, boolean isReadable) {}
+
+    /** With the indexed copies in place of the quiet logs' chunks. Else a rebuild would lead readers back to the originals, which would be gathered again. */
+    IndexedFile withGatheredCopies(IndexDatabase database, SharedFiles files) {
+        Set<Long> quiet = GatherPolicy.quietLogs(
+                file, length, chunks.stream().map(ChunkSummary::of).toList());
+        return new IndexedFile(
+                file,
+                length,
+                chunks.stream()
+                        .map(chunk -> quiet.contains(chunk.log()) ? copyOrSelf(chunk, database, files) : chunk)
+                        .toList());
+    }
+
+    private static Chunk copyOrSelf(Chunk chunk, IndexDatabase database, SharedFiles files) {
+        return database
+                .chunks(
+                        chunk.log(),
+                        chunk.segment(),
+                        Chunk.Measure.INDEX,
+                        chunk.end().index() - 1,
+                        1)
+                .stream()
+                .filter(copy -> LogFolder.isMoved(copy.file()) && files.has(copy.file()))
+                .filter(copy -> copy.start().equals(chunk.start()) && copy.end().equals(chunk.end()))
+                .findAny()
+                .orElse(chunk);
+    }
 
     /** Reads a file. Damaged frames are left out, so reads of their entries report damage. */
     static Scan scan(LogFolder folder, int file, long salt) throws IOException {

@@ -459,7 +459,7 @@ final class OffsetIndex implements AutoCloseable {
         LogFolder folder = files.folder();
         IndexedFile.Scan scan = Disk.uninterruptibly(() -> IndexedFile.scan(folder, file, options.salt()));
         if (scan.isReadable()) {
-            put(scan.found());
+            put(scan.found().withGatheredCopies(database, files));
         } else if (scan.found().chunks().isEmpty()) {
             LOG.log(
                     Level.ERROR,

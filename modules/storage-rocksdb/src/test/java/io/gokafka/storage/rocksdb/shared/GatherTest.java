@@ -82,9 +82,13 @@ class GatherTest {
         }
     }
 
-    @Test
-    void theOriginalsKeepNoFileAliveAndAreNotCopiedAgainAfterAStart() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOriginalsKeepNoFileAliveAndAreNotCopiedAgainAfterAStart(boolean losesIndex) throws IOException {
         gathered().close();
+        if (losesIndex) {
+            Indexes.delete(directory.resolve("index"));
+        }
         try (World world = new World(directory, FILE_SIZE)) {
             world.clock().advance(GatherQueue.START_DELAY);
             world.reclaim();
@@ -144,6 +148,7 @@ class GatherTest {
     }
 
     /** The power fails at each step of the gathering, and of the deletion of the originals. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void noStepLosesARecordWhenThePowerFails(boolean losesIndex) throws IOException {
