@@ -7,6 +7,7 @@ import io.gokafka.consensus.jgroups.stack.GroupProtocol;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
 import io.gokafka.consensus.jgroups.stack.SubView;
+import io.gokafka.raft.message.EntryChunk;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.replica.GroupTransport;
 import io.gokafka.raft.replica.RaftReplica;
@@ -78,6 +79,11 @@ final class GroupLink implements GroupTransport, GroupPort {
     @Override
     public void send(BrokerId to, RaftMessage message, byte[] payload, int offset, int length) {
         protocol.send(to, message, payload, offset, length);
+    }
+
+    @Override
+    public void send(BrokerId to, RaftMessage message, EntryChunk entries) {
+        protocol.send(to, message, entries);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.gokafka.raft.message;
 
 import io.gokafka.api.storage.EntryRun;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -10,43 +11,45 @@ import java.util.List;
  * @param first index of the first entry; the first batch may be a {@linkplain io.gokafka.api.record.Hole hole} that begins before this index
  * @param last index of the last entry
  * @param prevTerm term of the entry before the first
- * @param array holds the batches
- * @param offset where the batches begin in the array
+ * @param parts the batches, in buffers that have arrays; their positions stay as they are
  * @param length the size of the batches in bytes
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by identity, if at all
-public record EntryChunk(long first, long last, long prevTerm, byte[] array, int offset, int length) {
-    /** A chunk of whole batches. A single batch with a backing array is not copied. */
+public record EntryChunk(long first, long last, long prevTerm, List<ByteBuffer> parts, int length) {
+
+    /** A chunk of whole batches. A batch with a backing array is not copied. */
     public static EntryChunk of(long first, long prevTerm, List<ByteBuffer> batches) {
-        ByteBuffer only = batches.getFirst();
-        long last = first + batches.size() - 1;
-        if (batches.size() == 1 && only.hasArray()) {
-            return new EntryChunk(
-                    first, last, prevTerm, only.array(), only.arrayOffset() + only.position(), only.remaining());
+        List<ByteBuffer> parts = new ArrayList<>(batches.size());
+        int length = 0;
+        for (ByteBuffer batch : batches) {
+            parts.add(batch.hasArray() ? batch.slice() : copyOf(batch));
+            length += batch.remaining();
         }
-        int size = batches.stream().mapToInt(ByteBuffer::remaining).sum();
-        ByteBuffer all = ByteBuffer.allocate(size);
-        batches.forEach(b -> all.put(b.duplicate()));
-        return new EntryChunk(first, last, prevTerm, all.array(), 0, size);
+        return new EntryChunk(first, first + batches.size() - 1, prevTerm, parts, length);
     }
 
-    /** Joins consecutive chunks. A single chunk is not copied. */
+    /** Joins consecutive chunks, and copies no batch. */
     public static EntryChunk joined(List<EntryChunk> run) {
         EntryChunk head = run.getFirst();
         if (run.size() == 1) {
             return head;
         }
-        ByteBuffer all =
-                ByteBuffer.allocate(run.stream().mapToInt(EntryChunk::length).sum());
-        run.forEach(each -> all.put(each.array, each.offset, each.length));
-        return new EntryChunk(head.first, run.getLast().last, head.prevTerm, all.array(), 0, all.capacity());
+        List<ByteBuffer> parts = new ArrayList<>();
+        int length = 0;
+        for (EntryChunk each : run) {
+            parts.addAll(each.parts);
+            length += each.length;
+        }
+        return new EntryChunk(head.first, run.getLast().last, head.prevTerm, parts, length);
     }
 
     /** Copies entries that were read from a log, beginning at index {@code first}. */
     public static EntryChunk read(long first, long prevTerm, EntryRun read) {
-        ByteBuffer copy =
-                ByteBuffer.allocate(read.bytes().remaining()).put(read.bytes().duplicate());
-        return new EntryChunk(first, read.nextIndex() - 1, prevTerm, copy.array(), 0, copy.capacity());
+        ByteBuffer copy = copyOf(read.bytes());
+        return new EntryChunk(first, read.nextIndex() - 1, prevTerm, List.of(copy), copy.capacity());
+    }
+
+    private static ByteBuffer copyOf(ByteBuffer bytes) {
+        return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
     /** Number of entries. */

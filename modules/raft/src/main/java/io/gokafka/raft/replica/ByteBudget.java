@@ -1,5 +1,6 @@
 package io.gokafka.raft.replica;
 
+import io.gokafka.api.DeferredWakeUps;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,11 @@ public final class ByteBudget {
 
     private boolean acquire(int wanted, Duration timeout) {
         try {
-            return room.tryAcquire(wanted) || room.tryAcquire(wanted, timeout.toNanos(), TimeUnit.NANOSECONDS);
+            if (room.tryAcquire(wanted)) {
+                return true;
+            }
+            DeferredWakeUps.ROUNDS.end(); // the caller's earlier proposals may hold the room
+            return room.tryAcquire(wanted, timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

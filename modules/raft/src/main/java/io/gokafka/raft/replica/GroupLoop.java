@@ -1,5 +1,6 @@
 package io.gokafka.raft.replica;
 
+import io.gokafka.api.DeferredWakeUps;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the mailboxes of many groups in rounds. A round runs the mailboxes that have work, then sends their messages, then syncs their logs.
- * So the partitions of one request or one packet share one thread, one packet to each peer, and one sync. A round waits for no further work:
+ * So the partitions of one request or one packet share one thread, one packet to each peer, and one sync. A round waits for no further input:
  * rounds grow with the load, and a record then costs less.
  *
  * <p>The next round runs while the last round's sync waits for the disk. A mailbox may wait too, as for a vote or a new segment. So a round
@@ -25,14 +26,19 @@ import org.jspecify.annotations.Nullable;
 public final class GroupLoop implements Executor {
     static final Duration LONGEST_ROUND = Duration.ofMillis(10);
 
+    /** New work notices a long round. Without new work, a timer looks this often. That timer shares its wake-up with the spare followers. */
+    static final Duration WATCH_PERIOD = AnswerTimes.SPARE_PERIOD;
+
     /** A round also runs up to this many tasks that arrive after its start, because a request's partitions arrive one by one. */
     static final int LATE_TASKS = 64;
 
     private static final System.Logger LOG = System.getLogger(GroupLoop.class.getName());
     private static final long NO_ROUND = 0;
 
+    private final Executor rounds;
     private final Executor threads;
     private final Timers timers;
+    private final Runnable wakeUp = this::wakeNow;
     private final Queue<Runnable> sends = new ConcurrentLinkedQueue<>();
     /** Keeps the messages in order when an ended round still sends. */
     private final ReentrantLock sending = new ReentrantLock();
@@ -52,6 +58,17 @@ public final class GroupLoop implements Executor {
      * @param threads starts a thread for each task
      */
     public GroupLoop(Executor threads, Timers timers) {
+        this(threads, threads, timers);
+    }
+
+    /**
+     * Makes an idle loop whose rounds have threads of another kind.
+     *
+     * @param rounds runs a round at once; only a few rounds run at a time while the disk answers
+     * @param threads starts a thread for each task that leaves a round
+     */
+    public GroupLoop(Executor rounds, Executor threads, Timers timers) {
+        this.rounds = rounds;
         this.threads = threads;
         this.timers = timers;
     }
@@ -59,9 +76,12 @@ public final class GroupLoop implements Executor {
     /** Runs a mailbox in the present or the next round. */
     @Override
     public void execute(Runnable task) {
+        List<Runnable> leftBehind;
         synchronized (this) {
+            leftBehind = endIfTooLong();
             tasks.add(task);
         }
+        leftBehind.forEach(threads::execute);
         wake();
     }
 
@@ -79,10 +99,23 @@ public final class GroupLoop implements Executor {
         wake();
     }
 
-    private void wake() {
+    /** Begins a round for the queued work, also for work whose wake-up another thread has deferred. */
+    void wake() {
+        if (!mayWaitForRound()) {
+            wakeNow();
+        }
+    }
+
+    /** Whether a round runs, or the caller has more work to bring. The timer begins the round if that caller blocks. */
+    private synchronized boolean mayWaitForRound() {
+        watchSoon();
+        return running != NO_ROUND || DeferredWakeUps.ROUNDS.defer(wakeUp);
+    }
+
+    private void wakeNow() {
         long round = beginIfDue();
         if (round != NO_ROUND) {
-            threads.execute(() -> work(round));
+            rounds.execute(() -> work(round));
         }
     }
 
@@ -104,19 +137,23 @@ public final class GroupLoop implements Executor {
     private synchronized int start() {
         hasStarted = true;
         startedAt = timers.nanos();
+        watchSoon();
+        return tasks.size();
+    }
+
+    private synchronized void watchSoon() {
         if (!isWatched) {
             isWatched = true;
-            timers.after(LONGEST_ROUND, this::watch);
+            timers.after(WATCH_PERIOD.minusNanos(Math.floorMod(timers.nanos(), WATCH_PERIOD.toNanos())), this::watch);
         }
-        return tasks.size();
     }
 
     private void work(long first) {
         for (long round = first; round != NO_ROUND; ) {
             runTasks(round);
-            sendAll();
+            sendPackets();
             List<PendingSync> due = end(round);
-            wake();
+            wakeNow();
             List<PendingSync> done = syncTogether(due);
             // This thread also runs the round that the reports cause, which saves a change of threads.
             round = done.isEmpty() ? NO_ROUND : begin();
@@ -136,6 +173,16 @@ public final class GroupLoop implements Executor {
 
     private synchronized @Nullable Runnable nextTask(long round) {
         return running == round ? tasks.poll() : null;
+    }
+
+    /** The messages to one peer share a packet, which this thread may write itself. A full socket then holds up this round only. */
+    private void sendPackets() {
+        DeferredWakeUps.PACKETS.begin();
+        try {
+            sendAll();
+        } finally {
+            DeferredWakeUps.PACKETS.end();
+        }
     }
 
     /** Sends the waiting messages now, as before the network is closed. */
@@ -190,20 +237,21 @@ public final class GroupLoop implements Executor {
     }
 
     private void watch() {
-        endIfTooLong().forEach(threads::execute);
-        wake();
+        List<Runnable> leftBehind;
+        synchronized (this) {
+            leftBehind = endIfTooLong();
+            isWatched = false;
+            if (running != NO_ROUND && hasStarted) {
+                watchSoon();
+            }
+        }
+        leftBehind.forEach(threads::execute);
+        wakeNow();
     }
 
     /** Returns the tasks that the ended round has not reached. */
     private synchronized List<Runnable> endIfTooLong() {
-        isWatched = false;
-        if (running == NO_ROUND || !hasStarted) {
-            return List.of();
-        }
-        long left = startedAt + LONGEST_ROUND.toNanos() - timers.nanos();
-        if (left > 0) {
-            isWatched = true;
-            timers.after(Duration.ofNanos(left), this::watch);
+        if (running == NO_ROUND || !hasStarted || timers.nanos() - startedAt < LONGEST_ROUND.toNanos()) {
             return List.of();
         }
         running = NO_ROUND;

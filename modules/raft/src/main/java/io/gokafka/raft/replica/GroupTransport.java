@@ -1,12 +1,21 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.raft.message.EntryChunk;
 import io.gokafka.raft.message.RaftMessage;
+import java.nio.ByteBuffer;
 
 /** Sends messages to the other replicas of a group. Messages may be lost, but are never reordered. */
 public interface GroupTransport {
     /** Sends a message with a payload, which is not copied and must not be changed any more. */
     void send(BrokerId to, RaftMessage message, byte[] payload, int offset, int length);
+
+    /** Sends a message whose payload is a chunk's batches. By default the batches are copied into one array. */
+    default void send(BrokerId to, RaftMessage message, EntryChunk entries) {
+        ByteBuffer all = ByteBuffer.allocate(entries.length());
+        entries.parts().forEach(part -> all.put(part.duplicate()));
+        send(to, message, all.array(), 0, entries.length());
+    }
 
     /** Sends a message without a payload. */
     default void send(BrokerId to, RaftMessage message) {

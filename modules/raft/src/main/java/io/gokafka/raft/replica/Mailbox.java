@@ -59,6 +59,8 @@ public final class Mailbox {
     private void schedule() {
         if (scheduled.compareAndSet(false, true)) {
             executor.execute(this::drain);
+        } else if (executor instanceof GroupLoop loop) {
+            loop.wake(); // the thread that has queued this mailbox may wait for the new task
         }
     }
 

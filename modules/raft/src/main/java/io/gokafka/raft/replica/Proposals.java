@@ -1,5 +1,6 @@
 package io.gokafka.raft.replica;
 
+import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
@@ -128,9 +129,14 @@ final class Proposals {
 
     /** Entries up to an index are committed. */
     void committedUpTo(long index) {
-        while (!appended.isEmpty() && appended.getFirst().index <= index) {
-            Pending pending = appended.removeFirst();
-            pending.proposal.committed().complete(pending.entry());
+        DeferredWakeUps.RESPONSES.begin();
+        try {
+            while (!appended.isEmpty() && appended.getFirst().index <= index) {
+                Pending pending = appended.removeFirst();
+                pending.proposal.committed().complete(pending.entry());
+            }
+        } finally {
+            DeferredWakeUps.RESPONSES.end();
         }
     }
 

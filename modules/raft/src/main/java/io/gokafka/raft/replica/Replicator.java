@@ -261,7 +261,7 @@ final class Replicator {
     private void send(Progress to, long askSeq, EntryChunk chunk, long commit) {
         RaftMessage.AppendEntries append = new RaftMessage.AppendEntries(
                 term, askSeq, chunk.first() - 1, chunk.prevTerm(), chunk.count(), commit, true);
-        context.transport().send(to.replica(), append, chunk.array(), chunk.offset(), chunk.length());
+        context.transport().send(to.replica(), append, chunk);
     }
 
     private void send(Progress to, EntryChunk chunk, long commit) {

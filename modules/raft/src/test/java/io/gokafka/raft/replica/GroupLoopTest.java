@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.DeferredWakeUps;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What the groups of one round share, and that no group holds the others up. */
@@ -121,8 +123,10 @@ class GroupLoopTest {
         append("a", true);
         loop.execute(() -> {
             clock.pass(GroupLoop.LONGEST_ROUND.minusNanos(1));
+            loop.execute(() -> {});
             assertEquals(0, runThreads());
             clock.pass(Duration.ofNanos(1));
+            loop.execute(() -> {});
             runThreads();
             assertTrue(done.containsAll(List.of("send a", "durable a", "send b", "durable b")), done.toString());
             loop.send(() -> done.add("late"));
@@ -130,6 +134,61 @@ class GroupLoopTest {
         append("b", true);
         runThreads();
         assertEquals("late", done.getLast());
+    }
+
+    @Test
+    void aRoundThatWaitsForAFullSocketIsEndedWithoutNewWork() {
+        append("a", true);
+        loop.send(() -> assertTrue(DeferredWakeUps.PACKETS.defer(() -> {
+            clock.pass(GroupLoop.WATCH_PERIOD.multipliedBy(2));
+            runThreads();
+            done.add("written");
+        })));
+        runThreads();
+        assertEquals(List.of("append a", "send a", "sync a", "durable a", "written"), done);
+    }
+
+    @Test
+    void aDeferredRoundBeginsWhenItsCallerHasBroughtAllWork() {
+        whileDeferring(() -> {
+            append("a", true);
+            append("b", true);
+            assertEquals(0, runThreads());
+        });
+        assertEquals(1, runThreads());
+        assertEquals("durable b", done.getLast());
+    }
+
+    @Test
+    void aDeferredRoundBeginsAlthoughItsCallerBlocks() {
+        whileDeferring(() -> {
+            append("a", true);
+            clock.pass(GroupLoop.WATCH_PERIOD);
+            runThreads();
+            assertEquals("durable a", done.getLast());
+        });
+    }
+
+    @Test
+    void anotherThreadsTaskBeginsTheDeferredRoundOfItsMailbox() {
+        Mailbox mailbox = new Mailbox(loop, () -> {}, _ -> done.add("fault"));
+        whileDeferring(() -> {
+            mailbox.post(() -> done.add("proposal"));
+            CompletableFuture.runAsync(
+                            () -> mailbox.post(() -> done.add("acknowledgement")), Thread::startVirtualThread)
+                    .join();
+            runThreads();
+            assertEquals(List.of("proposal", "acknowledgement"), done);
+        });
+    }
+
+    private static void whileDeferring(Runnable work) {
+        DeferredWakeUps.ROUNDS.begin();
+        try {
+            work.run();
+        } finally {
+            DeferredWakeUps.ROUNDS.end();
+        }
     }
 
     @Test

@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 public final class Worker implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
 
+    private static final long STEP_NANOS = 100_000_000;
+
     /** What it does; may block. */
     public interface Task {
         /** Does it once. */
@@ -77,11 +79,17 @@ public final class Worker implements AutoCloseable {
             while (!closed) {
                 signal.drainPermits();
                 attempt();
-                signal.tryAcquire(interval.toMillis(), TimeUnit.MILLISECONDS);
+                signal.tryAcquire(pauseNanos(interval, System.nanoTime()), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Ends a pause of whole steps up to one step early, so that the workers of an idle broker share their wake-ups. */
+    static long pauseNanos(Duration interval, long now) {
+        long nanos = TimeUnit.NANOSECONDS.convert(interval);
+        return nanos % STEP_NANOS != 0 ? nanos : nanos - Math.floorMod(now + nanos, STEP_NANOS);
     }
 
     private void attempt() throws InterruptedException {

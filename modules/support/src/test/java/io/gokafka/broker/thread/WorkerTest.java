@@ -24,6 +24,13 @@ final class WorkerTest {
     }
 
     @Test
+    void pausesEndTogetherAndNeverLate() {
+        assertEquals(70_000_000, Worker.pauseNanos(Duration.ofMillis(100), 430_000_000));
+        assertEquals(490_000_000, Worker.pauseNanos(Duration.ofMillis(500), 10_000_000));
+        assertEquals(250_000_000, Worker.pauseNanos(Duration.ofMillis(250), 10_000_000));
+    }
+
+    @Test
     void itWorksAfterItsInterval() {
         AtomicInteger runs = new AtomicInteger();
         Worker worker = Worker.start("test", Duration.ofMillis(1), runs::incrementAndGet);

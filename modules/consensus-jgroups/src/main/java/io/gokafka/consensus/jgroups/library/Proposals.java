@@ -1,5 +1,6 @@
 package io.gokafka.consensus.jgroups.library;
 
+import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
@@ -98,9 +99,14 @@ final class Proposals {
             Appended first = unsynced.removeFirst();
             first.proposal().appended().complete(first.entry());
         }
-        while (!uncommitted.isEmpty() && uncommitted.getFirst().entry().index() <= commitIndex) {
-            Appended first = uncommitted.removeFirst();
-            first.proposal().committed().complete(first.entry());
+        DeferredWakeUps.RESPONSES.begin();
+        try {
+            while (!uncommitted.isEmpty() && uncommitted.getFirst().entry().index() <= commitIndex) {
+                Appended first = uncommitted.removeFirst();
+                first.proposal().committed().complete(first.entry());
+            }
+        } finally {
+            DeferredWakeUps.RESPONSES.end();
         }
     }
 

@@ -25,6 +25,9 @@ public abstract class ChannelConsensus implements Consensus {
     /** The other processors serve clients, peers and the disk. Fewer loops let more partitions share a round. */
     private static final int PROCESSORS_A_LOOP = 4;
 
+    /** One thread runs a round, and the other threads wait for the syncs of earlier rounds. */
+    private static final int THREADS_A_LOOP = 8;
+
     private static final Duration HOUSEKEEPING = Duration.ofSeconds(1);
     private static final int CHECK_LEADER_EVERY = 10;
 
@@ -38,7 +41,8 @@ public abstract class ChannelConsensus implements Consensus {
     protected final SystemTimers timers = SystemTimers.withSlack("consensus-timer");
     protected final Executor executor = task -> THREADS.newThread(task).start();
     protected final BrokerThrottle throttle;
-    private final List<GroupLoop> loops = Stream.generate(() -> new GroupLoop(executor, timers))
+    private final List<GroupLoop> loops = Stream.generate(
+                    () -> new GroupLoop(PooledThreads.of("consensus-round", THREADS_A_LOOP), executor, timers))
             .limit(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_A_LOOP))
             .toList();
     private final AtomicInteger opened = new AtomicInteger();

@@ -1,5 +1,6 @@
 package io.gokafka.consensus.jgroups.stack;
 
+import io.gokafka.api.DeferredWakeUps;
 import java.util.Iterator;
 import org.jgroups.Message;
 import org.jgroups.util.MaxOneThreadPerSender;
@@ -24,14 +25,24 @@ final class DataFirst extends MaxOneThreadPerSender {
     @Override
     public boolean process(MessageBatch batch, boolean oob) {
         if (isAllData(batch)) { // as nearly always
-            tp.passBatchUp(batch, true, true);
+            passUp(batch);
             return true;
         }
         MessageBatch data = takeData(batch);
         if (!data.isEmpty()) {
-            tp.passBatchUp(data, true, true);
+            passUp(data);
         }
         return super.process(batch, oob);
+    }
+
+    /** The messages of one packet share a round. */
+    private void passUp(MessageBatch data) {
+        DeferredWakeUps.ROUNDS.begin();
+        try {
+            tp.passBatchUp(data, true, true);
+        } finally {
+            DeferredWakeUps.ROUNDS.end();
+        }
     }
 
     private static boolean isAllData(MessageBatch batch) {

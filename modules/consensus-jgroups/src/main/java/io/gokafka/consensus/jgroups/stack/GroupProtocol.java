@@ -1,6 +1,7 @@
 package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.raft.message.EntryChunk;
 import io.gokafka.raft.message.MessageCodec;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.rules.ViewDecision;
@@ -50,11 +51,23 @@ public final class GroupProtocol extends Protocol {
 
     /** Sends a message; it is dropped when the receiver is out of reach. */
     public void send(BrokerId to, RaftMessage rpc, byte[] payload, int offset, int length) {
+        send(to, rpc, length == 0 ? new EmptyMessage() : new BytesMessage(null, payload, offset, length));
+    }
+
+    /** The same with a chunk's batches. Only a chunk of one part may be larger than {@code max-message}. */
+    public void send(BrokerId to, RaftMessage rpc, EntryChunk entries) {
+        if (entries.parts().size() == 1) {
+            ByteBuffer only = entries.parts().getFirst();
+            send(to, rpc, only.array(), only.arrayOffset() + only.position(), only.remaining());
+        } else {
+            send(to, rpc, new ChunkMessage(entries));
+        }
+    }
+
+    private void send(BrokerId to, RaftMessage rpc, Message message) {
         Optional<Address> address = subView.addressOf(to);
         if (address.isPresent()) {
-            Message message = length == 0
-                    ? new EmptyMessage(address.get())
-                    : new BytesMessage(address.get(), payload, offset, length);
+            message.setDest(address.get());
             message.putHeader(id, new RpcHeader(MessageCodec.encode(rpc)));
             message.setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC);
             sends.execute(() -> down_prot.down(message));

@@ -2,54 +2,61 @@ package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.raft.replica.ElectionRate;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.NullAddress;
-import org.jgroups.protocols.PerDestinationBundler;
+import org.jgroups.protocols.BaseBundler;
 import org.jgroups.util.ByteArrayDataOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends what goes to each destination by a thread of its own. An address that is asked whether a peer is there is a destination, too, and
- * has a thread and a buffer of a packet's size: those that are not asked any more are given up.
+ * Gives each destination a {@link PeerQueue}, so that a slow peer delays no other. An address that discovery asks is a destination too.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
-final class PeerBundler extends PerDestinationBundler {
+final class PeerBundler extends BaseBundler {
+
     static final long PAUSE_NANOS = 4_000_000;
 
     /** A packet with that much payload carries records, and more of them may be waiting. */
     static final int LARGE_BYTES = 16 << 10;
 
+    private static final int PLATFORM_SENDERS = 16;
+    private static final Address ALL_MEMBERS = new NullAddress();
+
     private final ElectionRate elections = new ElectionRate(System.nanoTime());
+    private final Map<Address, PeerQueue> queues = new ConcurrentHashMap<>();
+    private final Executor senders = PooledThreads.of("peer-sender", PLATFORM_SENDERS);
+    private final Predicate<Address> isConnected;
+
+    /** @param isConnected whether a process has a connection that is ready for a write */
+    PeerBundler(Predicate<Address> isConnected) {
+        this.isConnected = isConnected;
+    }
 
     ElectionRate electionRate() {
         return elections;
     }
 
     @Override
-    protected void sendSingle(Address to, Message message, ByteArrayDataOutputStream out) throws Exception {
-        super.sendSingle(to, message, out);
-        rest(message.getLength());
+    public void send(Message message) {
+        Address to = Objects.requireNonNullElse(message.getDest(), ALL_MEMBERS);
+        queues.computeIfAbsent(
+                        to, _ -> new PeerQueue(new Destination(message.getDest()), max_size, senders, System::nanoTime))
+                .add(message);
     }
 
     @Override
-    protected void sendMultiple(Address to, Address from, List<Message> messages, ByteArrayDataOutputStream out)
-            throws Exception {
-        long bytes = 0;
-        for (Message message : messages) {
-            bytes += message.getLength();
-        }
-        super.sendMultiple(to, from, messages, out);
-        rest(bytes);
-    }
-
-    private void rest(long sent) {
-        long nanos = pauseAfter(sent, System.nanoTime());
-        if (nanos > 0) {
-            LockSupport.parkNanos(nanos); // an early end does no harm
-        }
+    public void stop() {
+        queues.values().forEach(PeerQueue::clear);
+        queues.clear();
     }
 
     /**
@@ -60,14 +67,54 @@ final class PeerBundler extends PerDestinationBundler {
         return bytes < LARGE_BYTES && elections.isHigh(now) ? PAUSE_NANOS : 0;
     }
 
-    /** JGroups would give up each peer that has left its view, although the link to that peer may work. {@link #retain} decides instead. */
-    @Override
-    protected void removeLeftMembers(List<Address> left) {}
+    /** The destinations that have a queue and a buffer. */
+    Set<Address> destinations() {
+        return Set.copyOf(queues.keySet());
+    }
 
     /** Gives up the destinations that are not needed. */
     void retain(Predicate<Address> isNeeded) {
-        super.removeLeftMembers(dests.keySet().stream()
-                .filter(to -> !(to instanceof NullAddress) && !isNeeded.test(to))
-                .toList());
+        queues.forEach((to, queue) -> {
+            if (!(to instanceof NullAddress) && !isNeeded.test(to)) {
+                queues.remove(to);
+                queue.clear();
+            }
+        });
+    }
+
+    /** Writes JGroups' packets for one address, or for all members. For one thread at a time. */
+    private final class Destination implements PeerQueue.Wire {
+
+        private final @Nullable Address to;
+        private final ByteArrayDataOutputStream buffer = new ByteArrayDataOutputStream(LARGE_BYTES, true);
+
+        Destination(@Nullable Address to) {
+            this.to = to;
+        }
+
+        @Override
+        public boolean isReady() {
+            return to != null && !elections.isHigh(System.nanoTime()) && isConnected.test(to);
+        }
+
+        @Override
+        public void send(List<Message> packet) {
+            try {
+                buffer.position(0);
+                if (packet.size() == 1) {
+                    sendSingle(to, packet.getFirst(), buffer);
+                } else {
+                    sendMultiple(to, packet.getFirst().getSrc(), packet, buffer);
+                }
+            } catch (Exception e) {
+                log.trace(FMT, transport.getAddress(), to, e.getMessage());
+            }
+        }
+
+        @Override
+        public void pauseAfter(long packetBytes) {
+            LockSupport.parkNanos(
+                    PeerBundler.this.pauseAfter(packetBytes, System.nanoTime())); // an early end does no harm
+        }
     }
 }

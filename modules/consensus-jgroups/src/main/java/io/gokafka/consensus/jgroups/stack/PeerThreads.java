@@ -3,13 +3,14 @@ package io.gokafka.consensus.jgroups.stack;
 import org.jgroups.util.LazyThreadFactory;
 
 /**
- * JGroups' threads: virtual ones, but for those that read from a peer's socket. They are few, live as long as the connection and do little
- * else than wait for the kernel, which wakes a platform thread itself; a virtual one is woken by a poller, that is by two threads more.
+ * JGroups' threads: virtual ones, but for the timer and the readers of the peers' sockets. Those few threads mostly wait for the kernel. The kernel wakes a
+ * platform thread itself, while a virtual thread needs two further threads to wake it.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 final class PeerThreads extends LazyThreadFactory {
     private static final String RECEIVER = "Connection.Receiver"; // as TcpConnection names it
+    private static final String TIMER = "Timer runner"; // as TimeScheduler3 names it
 
     PeerThreads() {
         super("jgroups", true, true);
@@ -18,7 +19,7 @@ final class PeerThreads extends LazyThreadFactory {
 
     @Override
     public Thread newThread(Runnable task, String name) {
-        return name.startsWith(RECEIVER)
+        return name.startsWith(RECEIVER) || name.startsWith(TIMER)
                 ? Thread.ofPlatform().daemon().name(name).unstarted(task)
                 : super.newThread(task, name);
     }

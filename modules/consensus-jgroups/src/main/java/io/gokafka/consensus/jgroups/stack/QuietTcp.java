@@ -23,7 +23,7 @@ import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TCP without the socket for diagnostics, with a sending thread for each peer, so that a slow one delays no other, and with large
+ * TCP without the socket for diagnostics, with a queue for each peer, so that a slow one delays no other, and with large
  * packets: what is cut into fragments is copied once more by who receives it.
  */
 final class QuietTcp extends TCP {
@@ -33,16 +33,13 @@ final class QuietTcp extends TCP {
     /** What a server tells who it connects to. JGroups sets it once, but the address of a name may change. */
     private static final VarHandle TOLD = toldByServers();
 
-    /** Messages that a sending thread takes from its queue at once. It keeps them, though sent, until it takes as many again. */
-    private static final int TAKEN_AT_ONCE = 16;
-
     private volatile boolean isIsolated;
     private volatile PeerEvents events = PeerEvents.NONE;
     private final Multicasts multicasts = new Multicasts((peer, packet) -> send(peer, packet, 0, packet.length));
 
     private final int maxBundle;
     private final PeerSockets sockets;
-    private final PeerBundler peers = new PeerBundler();
+    private final PeerBundler peers = new PeerBundler(this::isConnected);
 
     /** @param maxBundle bytes of what is sent at once, at most, unless a single message is larger */
     QuietTcp(int maxBundle, PeerSockets sockets) {
@@ -70,9 +67,13 @@ final class QuietTcp extends TCP {
         diag_handler = createDiagnosticsHandler();
         diag_handler.setEnabled(false);
         super.init();
-        peers.useSingleSenderThread(false);
+
         peers.setMaxSize(maxBundle);
-        peers.removeQueueCapacity(TAKEN_AT_ONCE);
+    }
+
+    private boolean isConnected(Address process) {
+        PhysicalAddress socket = logical_addr_cache.get(process);
+        return socket != null && srv.connectionEstablishedTo(socket);
     }
 
     /** Tells peers this address from now on, instead of the one where this broker listens. Connections stay. */

@@ -12,7 +12,6 @@ import java.util.Set;
 import org.jgroups.EmptyMessage;
 import org.jgroups.JChannel;
 import org.jgroups.PhysicalAddress;
-import org.jgroups.protocols.PerDestinationBundler;
 import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.Test;
 
@@ -21,22 +20,22 @@ class PeerBundlerTest {
     @Test
     void addressesThatAreNotAskedAnyMoreKeepNoBufferAndNoThread() throws Exception {
         QuietTcp tcp = BrokerStack.transport(TestCluster.freeAddress(), JGroupsSettings.of(Settings.defaults()));
-        PerDestinationBundler bundler = (PerDestinationBundler) tcp.getBundler();
+        PeerBundler bundler = (PeerBundler) tcp.getBundler();
         try (JChannel channel = new JChannel(tcp)) {
             channel.connect("test");
             List<PhysicalAddress> asked = List.of(nobody(), nobody(), nobody());
             for (PhysicalAddress address : asked) {
                 tcp.down(new EmptyMessage(address));
             }
-            assertEquals(3, bundler.dests().lines().count());
+            assertEquals(Set.copyOf(asked), bundler.destinations());
             tcp.retainAsked(Set.of(asked.getFirst()));
-            assertEquals(1, bundler.dests().lines().count());
+            assertEquals(Set.of(asked.getFirst()), bundler.destinations());
         }
     }
 
     @Test
     void aThreadRestsAfterSmallPacketsOnlyWhileManyGroupsElect() {
-        PeerBundler bundler = new PeerBundler();
+        PeerBundler bundler = new PeerBundler(_ -> true);
         long now = System.nanoTime();
         assertEquals(0, bundler.pauseAfter(0, now));
         for (int i = 0; i < ElectionRate.MANY; i++) {

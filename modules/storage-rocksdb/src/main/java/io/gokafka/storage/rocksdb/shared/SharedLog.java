@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  * <p>Safe for use by several threads.
  */
 final class SharedLog implements AutoCloseable {
-    private static final int BUFFER_BYTES = 1 << 20;
+    /** Fits into a core's cache, from which the write call copies the bytes. */
+    private static final int BUFFER_BYTES = 256 << 10;
 
     /** Bounds the memory for the index of a file with tiny batches, and for its {@link FrameList}. */
     static final int MAX_ROWS_OF_FILE = 200_000;

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.CpuThreads;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
@@ -41,6 +42,7 @@ final class AnswerWriter {
     private final Lane lane;
     private final Progress progress;
     private final String remote;
+    private final Runnable wakeUp = this::wake;
     private volatile @Nullable Thread writer;
     private volatile boolean isCutOff;
     private volatile boolean isDropping;
@@ -59,7 +61,7 @@ final class AnswerWriter {
         progress.asked();
         // Whoever takes one looks at the next after that: of one that is not the next, nobody need be told.
         var _ = pending.answer().whenComplete((answer, fault) -> {
-            if (isNextReady()) {
+            if (isNextReady() && !DeferredWakeUps.RESPONSES.defer(wakeUp)) {
                 wake();
             }
         });

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.server;
 
+import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.PortLimits;
@@ -28,6 +29,11 @@ final class Connection {
 
     /** Pipelined requests in progress at a time; a client sends five, by default. */
     private static final int PIPELINE = 64;
+
+    /** Bounds how long a Produce request waits for the checks of the requests behind it. */
+    private static final int BYTES_A_ROUND = 512 << 10;
+
+    private static final int REQUESTS_A_ROUND = 16;
 
     /** A fetch of some thousand partitions. */
     private static final int SMALL_POLL = 1 << 20;
@@ -155,8 +161,31 @@ final class Connection {
         if (admission.isWithoutRights()) {
             return takeWithoutRights(login);
         }
+        return frames.isProduceNext() ? takeProduceRequests(login) : takeOne(login);
+    }
+
+    private boolean takeOne(Login login) throws IOException, InterruptedException {
         Frame frame = frames.next(limits.memory());
         return frame != null && take(frame, login, false);
+    }
+
+    /** The Produce requests that have arrived share a round of consensus, and so a packet and a sync. */
+    private boolean takeProduceRequests(Login login) throws IOException, InterruptedException {
+        DeferredWakeUps.ROUNDS.begin();
+        try {
+            int bytesLeft = BYTES_A_ROUND;
+            boolean more;
+            do {
+                bytesLeft -= Math.max(frames.nextSize(), BYTES_A_ROUND / REQUESTS_A_ROUND);
+                more = takeOne(login);
+            } while (more
+                    && !draining
+                    && !throttle.lasts(Duration.ZERO)
+                    && frames.hasWholeProduce(bytesLeft, link::arrivedBytes));
+            return more;
+        } finally {
+            DeferredWakeUps.ROUNDS.end();
+        }
     }
 
     private boolean takeBeforeLogin(Login login) throws IOException, InterruptedException {

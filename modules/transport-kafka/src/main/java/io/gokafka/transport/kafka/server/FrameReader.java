@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,9 @@ final class FrameReader {
     private final LinkSpeed speed = new LinkSpeed();
     private final ByteBuffer ahead = ByteBuffer.allocate(AHEAD).flip();
 
+    /** A read that leaves room in the buffer has emptied the socket. */
+    private boolean mayHaveMore;
+
     /** @param cutOff ends the connection when its slow request keeps others waiting */
     FrameReader(
             ReadableByteChannel channel, FrameLimits limits, RequestMemory budget, Progress progress, Runnable cutOff) {
@@ -56,7 +60,8 @@ final class FrameReader {
      *
      * @throws BadRequestException when it may not be read
      */
-    @Nullable Frame next() throws IOException, InterruptedException {
+    @Nullable
+    Frame next() throws IOException, InterruptedException {
         return awaitNext() ? next(shared) : null;
     }
 
@@ -71,8 +76,27 @@ final class FrameReader {
         return ahead.getInt(ahead.position());
     }
 
+    /** After {@link #awaitNext}: whether the request claims to be a Produce request. */
+    boolean isProduceNext() {
+        return ahead.getShort(ahead.position() + Integer.BYTES) == ApiKeys.PRODUCE.id;
+    }
+
+    /**
+     * As {@link #awaitNext}, but without waiting: whether a Produce request of at most so many bytes has arrived whole.
+     *
+     * @param arrived tells the bytes that the channel gives without waiting
+     */
+    boolean hasWholeProduce(int maxBytes, IntSupplier arrived) throws IOException {
+        long known = (long) ahead.remaining() + (mayHaveMore ? arrived.getAsInt() : 0);
+        return known >= Integer.BYTES + Short.BYTES
+                && awaitNext()
+                && isProduceNext()
+                && nextSize() <= Math.min(maxBytes, known - Integer.BYTES);
+    }
+
     /** After {@link #awaitNext}: as {@link #next()}, with the memory of the given budget. */
-    @Nullable Frame next(RequestMemory budget) throws IOException, InterruptedException {
+    @Nullable
+    Frame next(RequestMemory budget) throws IOException, InterruptedException {
         int size = ahead.getInt();
         Api<?> api = limits.check(size, ahead.getShort(ahead.position()));
         long weight = FrameLimits.weight(api, size);
@@ -83,7 +107,8 @@ final class FrameReader {
     }
 
     /** As {@link #next}, for a client that has not logged in. It takes no memory from the others. */
-    @Nullable Frame nextBeforeLogin() throws IOException, InterruptedException {
+    @Nullable
+    Frame nextBeforeLogin() throws IOException, InterruptedException {
         if (fillAhead(Integer.BYTES) && nextSize() > BEFORE_LOGIN) {
             refuseLargeLogin();
         }
@@ -107,7 +132,8 @@ final class FrameReader {
     }
 
     /** The next message of a login, without its size; null when the peer has ended. */
-    @Nullable ByteBuffer nextSmall() throws IOException {
+    @Nullable
+    ByteBuffer nextSmall() throws IOException {
         if (!fillAhead(Integer.BYTES)) {
             return null;
         }
@@ -188,6 +214,7 @@ final class FrameReader {
         while (ahead.remaining() < needed) {
             ahead.compact();
             int read = channel.read(ahead);
+            mayHaveMore = !ahead.hasRemaining();
             ahead.flip();
             if (read < 0) {
                 return false;

@@ -54,6 +54,15 @@ final class Link {
         return in;
     }
 
+    /** The bytes that a read gets without waiting; 0 when that is not known. */
+    int arrivedBytes() {
+        try {
+            return tls.isPresent() ? 0 : socket.socket().getInputStream().available();
+        } catch (IOException _) {
+            return 0; // the next read tells why
+        }
+    }
+
     GatheringByteChannel out() {
         return tls.isPresent() ? tls.get() : socket;
     }
