@@ -3,7 +3,7 @@ package io.gokafka.api.storage;
 import java.util.function.Supplier;
 
 /**
- * Lets a reader refuse to wait for the rebuild of a storage's index, which may take hours. Other reads wait, because replication cannot do
+ * Lets a reader refuse to wait for the rebuild of a storage's index, which may take hours. Other reads wait, because a starting replica cannot do
  * without its entries. The choice goes with the calling thread, so the choice passes through all wrappers of a {@link PartitionLog}.
  *
  * <p><b>Threading.</b> Safe for use by several threads.

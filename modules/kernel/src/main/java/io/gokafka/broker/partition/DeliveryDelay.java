@@ -1,5 +1,7 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.NotIndexedException;
@@ -38,8 +40,14 @@ final class DeliveryDelay {
      * @param offset all records below this offset are due
      * @param nextAt no further record is due before this time, in milliseconds since 1970; 0 when that is unknown
      * @param nextUpTo at {@code nextAt}, all records below this offset are due
+     * @param hasFailed whether the search could not read the log, so that further records may be due
      */
-    private record Progress(long delay, long offset, long nextAt, long nextUpTo) {
+    private record Progress(long delay, long offset, long nextAt, long nextUpTo, boolean hasFailed) {
+
+        Progress(long delay, long offset, long nextAt, long nextUpTo) {
+            this(delay, offset, nextAt, nextUpTo, false);
+        }
+
         static Progress at(long delay, long offset) {
             return new Progress(delay, offset, 0, offset);
         }
@@ -73,11 +81,29 @@ final class DeliveryDelay {
 
     /** Lowers a limit to the first record that is not due. The limit is at most the high watermark. */
     long within(long limit) {
+        return within(limit, false);
+    }
+
+    /**
+     * The same for a reader that will begin at the result. An offset that is too low would give that reader old records.
+     *
+     * @throws RequestException {@code NO_LEADER} while the log cannot be searched
+     */
+    long exactlyWithin(long limit) {
+        return within(limit, true);
+    }
+
+    private long within(long limit, boolean mustBeExact) {
         Progress known = progress.get();
         if (known == null || known.offset() >= limit) {
             return limit;
         }
-        return Math.min(limit, Math.max(advance(known).offset(), logStart.getAsLong()));
+        Progress found = advance(known);
+        if (mustBeExact && found.hasFailed()) {
+            throw new RequestException(
+                    ErrorCode.NO_LEADER, "this broker cannot tell yet which delayed records are due; try again");
+        }
+        return Math.min(limit, Math.max(found.offset(), logStart.getAsLong()));
     }
 
     /** How long a waiting reader may sleep, in nanoseconds; {@code Long.MAX_VALUE} when no committed record is held back. */
@@ -118,7 +144,7 @@ final class DeliveryDelay {
         } catch (IllegalStateException e) {
             LOG.log(Level.DEBUG, "{0} is closed: {1}", replica.id(), e.getMessage());
         }
-        return new Progress(delay, from, now + LONGEST_SLEEP_MILLIS, from);
+        return new Progress(delay, from, now + LONGEST_SLEEP_MILLIS, from, true);
     }
 
     private Progress search(long delay, long from, long committed, long now) {

@@ -118,9 +118,13 @@ public final class PartitionReader {
 
     /** The offset up to which a reader may read: the high watermark, the last stable offset, or the first record that is not due. */
     public long end(Isolation isolation) {
+        return delay.within(undelayedEnd(isolation));
+    }
+
+    private long undelayedEnd(Isolation isolation) {
         return switch (isolation) {
-            case READ_UNCOMMITTED -> delay.within(highWatermark());
-            case READ_COMMITTED -> delay.within(lastStableOffset());
+            case READ_UNCOMMITTED -> highWatermark();
+            case READ_COMMITTED -> lastStableOffset();
             case READ_DELAYED -> highWatermark();
         };
     }
@@ -396,10 +400,12 @@ public final class PartitionReader {
 
     /** Like {@link #offset(ListOffsets.Query)}, up to the {@link #end} of an isolation level. */
     public ListOffsets.Result offset(ListOffsets.Query query, Isolation isolation) {
-        if (!(query instanceof ListOffsets.Query.Earliest)) { // every replica learns the log start in time
-            LeadershipProof.await(replica);
+        if (query instanceof ListOffsets.Query.Earliest) { // every replica learns the log start in time
+            return undamaged(() -> search.find(query, end(isolation), isTieringOn));
         }
-        return undamaged(() -> search.find(query, end(isolation), isTieringOn));
+        LeadershipProof.await(replica);
+        long end = delay.exactlyWithin(undelayedEnd(isolation));
+        return undamaged(() -> search.find(query, end, isTieringOn));
     }
 
     /** Finds where the records of a term end. Proves the leadership first, so that no client wrongly concludes that the log was truncated. */

@@ -18,6 +18,8 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.tck.storage.Batches;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,11 @@ final class NonWaitingLogTest {
                 }
                 return super.entryAtOffset(offset);
             }
+
+            @Override
+            public Optional<EntryPosition> entryAtTime(long timestamp) {
+                throw new NotIndexedException("not yet");
+            }
         };
         try (Replica replica = Replica.create(LOG, SimpleReplicaStore.withLog(store, unindexed))) {
             replica.onCommit(1, 1);
@@ -49,6 +56,14 @@ final class NonWaitingLogTest {
             assertEquals(Optional.empty(), replica.fault());
             assertEquals(1, reader.offset(new ListOffsets.Query.Earliest()).term());
             assertTrue(replica.waitingLog().entryAtOffset(0).isPresent());
+
+            DeliveryDelay delay = new DeliveryDelay(replica, () -> 0, InstantSource.fixed(Instant.ofEpochMilli(5000)));
+            delay.set(1);
+            assertEquals(0, delay.within(1));
+            assertEquals(
+                    ErrorCode.NO_LEADER,
+                    assertThrows(RequestException.class, () -> delay.exactlyWithin(1))
+                            .code());
         }
     }
 }

@@ -80,9 +80,14 @@ public final class HeartbeatCodec {
         boolean isStopping = in.readBoolean();
         Map<BrokerId, Heartbeat.Complaint> complaints = new HashMap<>();
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            complaints.put(
-                    new BrokerId(in.readUTF()),
-                    new Heartbeat.Complaint(Suspicion.valueOf(in.readUTF()), in.readBoolean()));
+            BrokerId broker = new BrokerId(in.readUTF());
+            String name = in.readUTF();
+            boolean isOngoing = in.readBoolean();
+            for (Suspicion reason : Suspicion.values()) { // a later version may have further reasons
+                if (reason.name().equals(name)) {
+                    complaints.put(broker, new Heartbeat.Complaint(reason, isOngoing));
+                }
+            }
         }
         return new Heartbeat.Report(reaches, syncMillis, isStopping, complaints);
     }

@@ -3,10 +3,13 @@ package io.gokafka.raft.replica;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.storage.EntryRun;
 import io.gokafka.api.storage.EntryVerifier;
+import io.gokafka.api.storage.IndexWaits;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.OffsetOutOfRangeException;
 import io.gokafka.raft.message.EntryChunk;
 import io.gokafka.raft.message.RaftMessage;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +23,11 @@ import java.util.function.Supplier;
 final class Replicator {
     /** The most bytes of entries that a probe carries: enough for the first entry of a term. */
     private static final int WITH_A_QUESTION = 4 << 10;
+
+    static final Duration UNINDEXED_RETRY = Duration.ofSeconds(1);
+
+    /** @param chunk empty when the entries were dropped, or are not indexed yet */
+    private record Read(boolean isIndexed, Optional<EntryChunk> chunk) {}
 
     private final GroupContext context;
     private final RoleChanges roles;
@@ -183,9 +191,28 @@ final class Replicator {
                 .ask(
                         to.replica(),
                         mostBytes,
-                        share -> whileLeading(
-                                () -> readChunk(first, prevTerm, mostBytes),
-                                (leading, chunk) -> wasRead(leading, to, first, chunk, share))));
+                        share -> whileLeading(() -> readIfIndexed(first, prevTerm, mostBytes), (leading, read) -> {
+                            if (read.isIndexed()) {
+                                wasRead(leading, to, first, read.chunk(), share);
+                            } else {
+                                readLater(to, share);
+                            }
+                        })));
+    }
+
+    private Read readIfIndexed(long first, long prevTerm, int mostBytes) {
+        try {
+            return new Read(true, IndexWaits.refuse(() -> readChunk(first, prevTerm, mostBytes)));
+        } catch (NotIndexedException _) {
+            return new Read(false, Optional.empty());
+        }
+    }
+
+    /** The rebuild of an index may take hours. Other groups need the catch-up budget meanwhile. */
+    private void readLater(Progress to, CatchUpBudget.Share share) {
+        countAgainstThrottle(to, 0, 0);
+        share.giveBack();
+        context.after(UNINDEXED_RETRY, () -> to.reading(false));
     }
 
     /** How many bytes may be read for a replica now; 0 while the replica waits for the throttle. */

@@ -52,6 +52,25 @@ class ReplicatorTest {
     }
 
     @Test
+    void aReadOfUnindexedEntriesHoldsNoBudgetAndIsRepeated() {
+        Bench bench = new Bench(Map.of(), ME, B, C);
+        bench.store.store(new Vote(1, Optional.of(B)));
+        bench.log(1, 1, 1).lead();
+        bench.arrives(C, ack(100, 4)).run();
+        bench.store.indexed(false);
+        bench.arrives(B, new RaftMessage.AppendNack(TERM, 100, 1)).run();
+        bench.arrives(B, ack(100, 1)).run();
+        for (int tries = 0; tries < 40; tries++) { // more reads than the budget has room for
+            bench.pass(Replicator.UNINDEXED_RETRY);
+        }
+        bench.sent.clear();
+        bench.store.indexed(true);
+        bench.pass(Replicator.UNINDEXED_RETRY);
+        assertTrue(bench.sent.stream()
+                .anyMatch(sent -> sent.to().equals(B) && sent.payload().hasRemaining()));
+    }
+
+    @Test
     void aFollowerFarBehindIsSentBoundedPieces() {
         Bench bench = new Bench(Map.of("max-message", "16KiB", "window", "64KiB"), ME, B, C);
         bench.store.store(new Vote(1, Optional.of(B)));

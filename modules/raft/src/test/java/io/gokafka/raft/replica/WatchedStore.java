@@ -2,8 +2,10 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.ForwardingPartitionLog;
+import io.gokafka.api.storage.IndexWaits;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Snapshot;
@@ -25,6 +27,7 @@ final class WatchedStore extends ForwardingPartitionLog implements ReplicaStore,
     private volatile boolean syncFails;
     private volatile boolean readsDamaged;
     private volatile boolean votesFail;
+    private volatile boolean isIndexed = true;
     private volatile Runnable onSync = () -> {};
     private volatile Runnable onSnapshotRead = () -> {};
     private volatile Runnable onVote = () -> {};
@@ -64,6 +67,10 @@ final class WatchedStore extends ForwardingPartitionLog implements ReplicaStore,
         ByteBuffer bytes = ByteBuffer.allocate(read.size()).put(read.toBuffer()).flip();
         bytes.put(bytes.limit() - 1, (byte) ~bytes.get(bytes.limit() - 1));
         return LogSlice.of(bytes);
+    }
+
+    public void indexed(boolean now) {
+        isIndexed = now;
     }
 
     public void failVotes() {
@@ -160,6 +167,11 @@ final class WatchedStore extends ForwardingPartitionLog implements ReplicaStore,
 
     @Override
     public LogSlice readEntries(long fromIndex, long toIndex, int maxBytes) {
+        if (!isIndexed) {
+            throw IndexWaits.areRefused()
+                    ? new NotIndexedException("not yet")
+                    : new IllegalStateException("this read would wait");
+        }
         calls.add("read");
         LogSlice read = super.readEntries(fromIndex, toIndex, maxBytes);
         return readsDamaged && read.size() > 0 ? damaged(read) : read;

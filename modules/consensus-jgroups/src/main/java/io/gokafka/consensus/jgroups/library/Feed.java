@@ -2,6 +2,8 @@ package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.storage.EntryRun;
+import io.gokafka.api.storage.IndexWaits;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ThrottledCopy;
 import java.util.ArrayDeque;
@@ -118,7 +120,7 @@ final class Feed {
     }
 
     /**
-     * Sends the next message from the log, unless that message has to wait for the throttle.
+     * Sends the next message from the log, unless that message has to wait for the throttle or for the storage's index.
      *
      * @param appendedBytes all that this replica has appended as a leader
      */
@@ -132,7 +134,13 @@ final class Feed {
             return;
         }
         boolean isShort = group.shared().catchUpBytes().get() >= CatchUpBudget.BYTES;
-        EntryRun run = log.read(sent + 1, isShort ? Math.min(SMALL_READ, bytes) : bytes);
+        EntryRun run;
+        try {
+            run = IndexWaits.refuse(() -> log.read(sent + 1, isShort ? Math.min(SMALL_READ, bytes) : bytes));
+        } catch (NotIndexedException _) {
+            endThrottle();
+            return; // a later tick tries again
+        }
         LogEntries entries = new LogEntries();
         run.batches().forEach(batch -> entries.add(StoreLog.entryOf(batch.buffer())));
         if (copy != null) {

@@ -435,23 +435,27 @@ final class OffsetIndex implements AutoCloseable {
     private boolean indexNextFile() {
         try {
             if (isDamaged) {
-                if (++rebuildsInARow > MAX_REBUILDS) {
-                    throw new IOException("the index was damaged again and again; check the disk");
-                }
-                database.close();
-                Disk.empty(options.directory());
-                database = openChecked();
-                isDamaged = false;
+                replaceDamaged();
             }
             Integer file = unindexed.poll();
             if (file != null) {
                 index(file);
                 filesLeft = unindexed.size();
             }
-        } catch (IOException | CorruptLogException e) {
+        } catch (IOException e) {
             throw health.fail("cannot index the shared log", e);
         }
         return !publishProgress();
+    }
+
+    private void replaceDamaged() throws IOException {
+        if (++rebuildsInARow > MAX_REBUILDS) {
+            throw new IOException("the index was damaged again and again; check the disk");
+        }
+        database.close();
+        Disk.empty(options.directory());
+        database = openChecked();
+        isDamaged = false;
     }
 
     /** A read error may pass, so what the disk could not read is never deleted. A file of which nothing is readable stays unindexed. */

@@ -103,6 +103,43 @@ class GatherTest {
         }
     }
 
+    /** Indexing the files of a crash looks for gathered copies, and so may be the first to meet the damage. */
+    @ParameterizedTest
+    @ValueSource(ints = {79, 82, 85}) // the last keys of the quiet logs lie about there
+    void aFlippedBitInAnIndexThatLacksFilesFailsNoStart(int percent, @TempDir Path earlierIndex) throws IOException {
+        Path index = directory.resolve("index");
+        int rounds = 400; // for a table of several blocks
+        try (World world = new World(directory, FILE_SIZE)) {
+            fillBesideBusy(world, rounds);
+        }
+        Indexes.copyStorage(index, earlierIndex);
+        try (World world = new World(directory, FILE_SIZE)) {
+            fillBesideBusy(world, ROUNDS);
+        }
+        Indexes.delete(index);
+        Indexes.copyStorage(earlierIndex, index);
+        for (Path table : Disk.list(index)) {
+            if (table.toString().endsWith(".sst")) {
+                byte[] bytes = Files.readAllBytes(table);
+                bytes[bytes.length * percent / 100] ^= 1;
+                Files.write(table, bytes);
+            }
+        }
+
+        try (World world = new World(directory, FILE_SIZE)) {
+            assertEquals(rounds + ROUNDS, world.check("b"));
+            assertEquals(List.of(), world.failures());
+        }
+    }
+
+    private static void fillBesideBusy(World world, int rounds) {
+        PartitionLog busy = world.log("busy");
+        for (int round = 0; round < rounds; round++) {
+            busy.append(busy.bounds().lastIndex() + 1, List.of(Batches.ofSize(1, 20_000)));
+            world.fill(1, "a", "b");
+        }
+    }
+
     @Test
     void bothCopiesOfADeletedLogAreErasedInTime() {
         try (World world = gathered()) {

@@ -185,7 +185,15 @@ final class ShareQueues {
         ShareGroupConfig config = services.settings().configOf(services.image(), key.group());
         return switch (config.autoOffsetReset()) {
             case ShareGroupConfig.OffsetReset.Earliest _ -> hosted.reader().logStartOffset();
-            case ShareGroupConfig.OffsetReset.Latest _ -> latest;
+            case ShareGroupConfig.OffsetReset.Latest _
+            when latest >= hosted.reader().highWatermark() -> latest;
+            // The search refuses while the replica cannot tell which delayed records are due.
+            case ShareGroupConfig.OffsetReset.Latest _ ->
+                Math.min(
+                        latest,
+                        hosted.reader()
+                                .offset(new ListOffsets.Query.Latest(), config.isolation())
+                                .offset());
             case ShareGroupConfig.OffsetReset.ByDuration(Duration age) -> {
                 long since = Math.max(0, services.clock().millis() - age.toMillis());
                 yield Math.min(
