@@ -60,8 +60,7 @@ final class FrameReader {
      *
      * @throws BadRequestException when it may not be read
      */
-    @Nullable
-    Frame next() throws IOException, InterruptedException {
+    @Nullable Frame next() throws IOException, InterruptedException {
         return awaitNext() ? next(shared) : null;
     }
 
@@ -95,8 +94,7 @@ final class FrameReader {
     }
 
     /** After {@link #awaitNext}: as {@link #next()}, with the memory of the given budget. */
-    @Nullable
-    Frame next(RequestMemory budget) throws IOException, InterruptedException {
+    @Nullable Frame next(RequestMemory budget) throws IOException, InterruptedException {
         int size = ahead.getInt();
         Api<?> api = limits.check(size, ahead.getShort(ahead.position()));
         long weight = FrameLimits.weight(api, size);
@@ -107,8 +105,7 @@ final class FrameReader {
     }
 
     /** As {@link #next}, for a client that has not logged in. It takes no memory from the others. */
-    @Nullable
-    Frame nextBeforeLogin() throws IOException, InterruptedException {
+    @Nullable Frame nextBeforeLogin() throws IOException, InterruptedException {
         if (fillAhead(Integer.BYTES) && nextSize() > BEFORE_LOGIN) {
             refuseLargeLogin();
         }
@@ -132,8 +129,7 @@ final class FrameReader {
     }
 
     /** The next message of a login, without its size; null when the peer has ended. */
-    @Nullable
-    ByteBuffer nextSmall() throws IOException {
+    @Nullable ByteBuffer nextSmall() throws IOException {
         if (!fillAhead(Integer.BYTES)) {
             return null;
         }
