@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -118,13 +119,13 @@ public final class PartitionReader {
 
     /** The offset up to which a reader may read: the high watermark, the last stable offset, or the first record that is not due. */
     public long end(Isolation isolation) {
-        return delay.within(undelayedEnd(isolation));
+        return end(isolation, delay::within);
     }
 
-    private long undelayedEnd(Isolation isolation) {
+    private long end(Isolation isolation, LongUnaryOperator due) {
         return switch (isolation) {
-            case READ_UNCOMMITTED -> highWatermark();
-            case READ_COMMITTED -> lastStableOffset();
+            case READ_UNCOMMITTED -> due.applyAsLong(highWatermark());
+            case READ_COMMITTED -> due.applyAsLong(lastStableOffset());
             case READ_DELAYED -> highWatermark();
         };
     }
@@ -404,7 +405,7 @@ public final class PartitionReader {
             return undamaged(() -> search.find(query, end(isolation), isTieringOn));
         }
         LeadershipProof.await(replica);
-        long end = delay.exactlyWithin(undelayedEnd(isolation));
+        long end = end(isolation, delay::exactlyWithin);
         return undamaged(() -> search.find(query, end, isTieringOn));
     }
 
