@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ final class Reclaimer implements AutoCloseable {
     private final Database database;
     private final Merger merger;
     private final Duration interval;
+    private final LongUnaryOperator pauseAfter;
     private final Thread thread;
     private final CountDownLatch closing = new CountDownLatch(1);
     /** Held in vain when the last work had ended: not worth more, until more was dropped. */
@@ -53,6 +55,12 @@ final class Reclaimer implements AutoCloseable {
 
     /** @param interval how long what was dropped may wait for more of it */
     Reclaimer(Database database, Duration interval) {
+        this(database, interval, LongUnaryOperator.identity());
+    }
+
+    /** @param pauseAfter gives the pause after a step of work from the step's duration, both in nanoseconds */
+    Reclaimer(Database database, Duration interval, LongUnaryOperator pauseAfter) {
+        this.pauseAfter = pauseAfter;
         this.database = database;
         this.merger = database.merger();
         this.interval = interval;
@@ -183,7 +191,7 @@ final class Reclaimer implements AutoCloseable {
     private void pacing(Runnable work) {
         long begin = System.nanoTime();
         work.run();
-        if (isClosingWithin(System.nanoTime() - begin)) {
+        if (isClosingWithin(pauseAfter.applyAsLong(System.nanoTime() - begin))) {
             throw new StorageException("the storage is closed");
         }
     }

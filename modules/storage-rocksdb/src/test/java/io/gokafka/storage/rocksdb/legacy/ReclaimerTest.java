@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,13 +118,20 @@ class ReclaimerTest {
         World world = World.open(directory);
         fillBoth(world, 60_000, 300);
         world.storage().delete(DROPPED);
-        Reclaimer reclaimer = new Reclaimer(world.storage().database(), Duration.ZERO);
-        while (size() > 20 * MB && world.storage().database().property("rocksdb.num-running-compactions") == 0) {
+        AtomicInteger steps = new AtomicInteger();
+        Reclaimer reclaimer = new Reclaimer(world.storage().database(), Duration.ZERO, _ -> {
+            steps.incrementAndGet();
+            return Duration.ofMinutes(1).toNanos();
+        });
+        while (steps.get() == 0
+                && size() > 20 * MB
+                && world.storage().database().property("rocksdb.num-running-compactions") == 0) {
             Thread.onSpinWait();
         }
         reclaimer.close();
         reclaimer.close();
-        assertTrue(size() > 20 * MB, "it has not waited for all that was to be done");
+        // RocksDB's own merges may free the space at any time, so the size does not tell what the reclaimer has done.
+        assertTrue(steps.get() <= 1, "the closing has waited for " + steps + " steps");
         world.close();
         try (World again = World.open(directory)) {
             awaitSize(again, 20 * MB);
