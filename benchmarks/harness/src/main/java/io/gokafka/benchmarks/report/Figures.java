@@ -78,7 +78,7 @@ public final class Figures {
         of.forEach((number, value) -> {
             Double other = to.get(number);
             if (other != null) {
-                each.add(value / other);
+                each.add(value.equals(other) ? 1 : value / other); // two zeros are equal too
             }
         });
         return each;

@@ -26,7 +26,7 @@ public final class IndexWatch {
     private long passes;
     private int mostFiles;
 
-    /** @param onRebuild is told when a rebuild has lasted for some seconds, and when that rebuild has ended */
+    /** @param onRebuild gets true when a rebuild has lasted for some seconds, and false when that rebuild has ended */
     public IndexWatch(DiskStates disks, Consumer<Boolean> onRebuild) {
         this.disks = disks;
         this.onRebuild = onRebuild;

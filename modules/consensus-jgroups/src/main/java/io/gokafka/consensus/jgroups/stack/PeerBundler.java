@@ -112,9 +112,9 @@ final class PeerBundler extends BaseBundler {
         }
 
         @Override
-        public void pauseAfter(long packetBytes) {
+        public void pauseAfter(long payloadBytes) {
             LockSupport.parkNanos(
-                    PeerBundler.this.pauseAfter(packetBytes, System.nanoTime())); // an early end does no harm
+                    PeerBundler.this.pauseAfter(payloadBytes, System.nanoTime())); // an early end does no harm
         }
     }
 }

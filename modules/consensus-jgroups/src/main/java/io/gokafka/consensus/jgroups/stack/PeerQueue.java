@@ -40,10 +40,8 @@ final class PeerQueue {
         void send(List<Message> packet);
 
         /** Lets the queue's own sender wait for more messages after a packet. */
-        void pauseAfter(long packetBytes);
+        void pauseAfter(long payloadBytes);
     }
-
-    private record Packet(List<Message> messages, long bytes) {}
 
     private record Queued(Message message, int bytes) {}
 
@@ -108,9 +106,9 @@ final class PeerQueue {
     private void sendAll() {
         do {
             try {
-                Packet packet = nextPacket();
+                List<Message> packet = nextPacket();
                 send(packet);
-                wire.pauseAfter(packet.bytes());
+                wire.pauseAfter(packet.stream().mapToLong(Message::getLength).sum());
             } finally {
                 endSending();
             }
@@ -129,7 +127,7 @@ final class PeerQueue {
         isSending = false;
     }
 
-    private synchronized Packet nextPacket() {
+    private synchronized List<Message> nextPacket() {
         List<Message> messages = new ArrayList<>();
         long bytes = 0;
         while (!waiting.isEmpty()
@@ -139,15 +137,15 @@ final class PeerQueue {
             bytes += next.bytes();
         }
         waitingBytes -= bytes;
-        return new Packet(messages, bytes);
+        return messages;
     }
 
-    private void send(Packet packet) {
-        if (packet.messages().isEmpty()) {
+    private void send(List<Message> packet) {
+        if (packet.isEmpty()) {
             return;
         }
         long began = nanos.getAsLong();
-        wire.send(packet.messages());
+        wire.send(packet);
         long took = nanos.getAsLong() - began;
         if (took >= SLOW_WRITE_NANOS) {
             slowUntil = began + took * BACKOFF_FACTOR;

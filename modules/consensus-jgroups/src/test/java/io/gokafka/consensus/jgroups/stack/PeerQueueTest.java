@@ -42,7 +42,7 @@ class PeerQueueTest implements PeerQueue.Wire {
     }
 
     @Override
-    public void pauseAfter(long packetBytes) {}
+    public void pauseAfter(long payloadBytes) {}
 
     private void add(int length) {
         queue.add(new BytesMessage(null, new byte[length]));

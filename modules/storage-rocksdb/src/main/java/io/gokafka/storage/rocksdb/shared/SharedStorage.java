@@ -73,7 +73,7 @@ public final class SharedStorage implements Storage {
                 context.clock(),
                 writesThrough,
                 true,
-                (file, ranges) -> PageCache.willNeed(file, ranges),
+                new PacedAdvice((file, ranges) -> PageCache.willNeed(file, ranges)),
                 new SpaceWatch()));
     }
 

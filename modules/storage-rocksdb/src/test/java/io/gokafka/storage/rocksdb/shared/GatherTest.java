@@ -185,7 +185,7 @@ class GatherTest {
     }
 
     /** The power fails at each step of the gathering, and of the deletion of the originals. */
-    @Tag("long")
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void noStepLosesARecordWhenThePowerFails(boolean losesIndex) throws IOException {
