@@ -112,7 +112,9 @@ final class JobWriter {
 
     private void schedule(KafkaProducer<String, byte[]> producer, String key, byte @Nullable [] value, long due) {
         ProducerRecord<String, byte[]> record = new ProducerRecord<>(settings.scheduleTopicName(), key, value);
-        record.headers().add("deliver-at", Long.toString(due).getBytes(StandardCharsets.UTF_8));
+        if (value != null) {
+            record.headers().add("deliver-at", Long.toString(due).getBytes(StandardCharsets.UTF_8));
+        }
         var _ = producer.send(record);
     }
 

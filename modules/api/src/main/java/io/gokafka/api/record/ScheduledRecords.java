@@ -36,6 +36,8 @@ public final class ScheduledRecords {
             ": write a time with a zone, such as 2027-03-01T09:00:00Z, or whole milliseconds since 1970, as text";
     private static final Pattern WITHOUT_ZONE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ][\\d:.]+)?");
     private static final Pattern SECONDS = Pattern.compile("\\d{1,11}(\\.\\d+)?");
+    private static final Pattern DIGITS_OF_DATE =
+            Pattern.compile("20\\d\\d[01]\\d[0-3]\\d[0-2]\\d[0-5]\\d(\\d\\d|\\d{5})?");
     private static final DateTimeFormatter WITH_ZONE = new DateTimeFormatterBuilder()
             .parseCaseInsensitive()
             .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
@@ -82,6 +84,21 @@ public final class ScheduledRecords {
             throw new IllegalArgumentException(cause(time) + ALLOWED);
         }
         return millis;
+    }
+
+    /**
+     * Reads a due time as {@link #parseTime} does, but refuses a date without separators, such as {@code 202703010900}.
+     * As milliseconds, that number is a time in 1976. Use this method for new input; stored records may have such times.
+     *
+     * @return milliseconds since 1970
+     * @throws IllegalArgumentException with the cause and the allowed forms, without the text itself
+     */
+    public static long parseNewTime(String text) {
+        if (DIGITS_OF_DATE.matcher(text.strip()).matches()) {
+            throw new IllegalArgumentException(
+                    "the time seems to be a date without separators and without a zone" + ALLOWED);
+        }
+        return parseTime(text);
     }
 
     private static boolean isNumber(String text) {

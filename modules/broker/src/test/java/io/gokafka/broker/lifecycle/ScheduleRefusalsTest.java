@@ -42,6 +42,10 @@ final class ScheduleRefusalsTest extends ScheduleFixture {
                         at("2027-03-01T09:00:00", "k", "v"),
                         "in seconds",
                         at("1803891600", "k", "v"),
+                        "without separators",
+                        at("202703010900", "k", "v"),
+                        "a tombstone cannot be scheduled",
+                        new Record(0, 0, bytes("k"), null, at(future, "k", "v").headers()),
                         "ten years",
                         at("1803891600000000", "k", "v"))
                 .forEach((cause, record) ->
@@ -52,6 +56,16 @@ final class ScheduleRefusalsTest extends ScheduleFixture {
 
         assertEquals(0, list().waiting());
         assertTrue(list().lastRefusal().contains("schema id"));
+    }
+
+    @Test
+    void aTombstoneWithoutAFutureTimeCancels() {
+        createBoth();
+        for (String time : List.of("2020-01-01T00:00:00Z", "0")) {
+            send(at(future, "k", "v"));
+            send(new Record(0, 0, bytes("k"), null, List.of(Header.of("deliver-at", time))));
+            assertEquals(0, list().waiting(), time);
+        }
     }
 
     @Test

@@ -29,6 +29,14 @@ final class DueTimeTest {
             })
     void readsTheFormsThatProgramsWrite(String text) {
         assertEquals(NINE, ScheduledRecords.parseTime(text));
+        assertEquals(NINE, ScheduledRecords.parseNewTime(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"202703010900", "20270301090000", "20270301090000000"})
+    void aDateWithoutSeparatorsIsRefusedOnlyAsNewInput(String text) {
+        assertThrows(IllegalArgumentException.class, () -> ScheduledRecords.parseNewTime(text));
+        assertEquals(Long.parseLong(text), ScheduledRecords.parseTime(text));
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** Reads the headers of a scheduled record. Of several headers with one name, the last counts, as in Kafka's clients. Pure. */
 public final class ScheduleHeaders {
@@ -21,6 +22,24 @@ public final class ScheduleHeaders {
 
     /** A record's due time, in milliseconds since 1970. Throws {@link IllegalArgumentException} with the cause and the remedy. */
     public static long dueTime(RawRecord record) {
+        return dueTime(record, ScheduledRecords::parseTime);
+    }
+
+    /** The same for a record that is not stored yet, by the stricter rules for new times. */
+    static long newDueTime(RawRecord record) {
+        return dueTime(record, ScheduledRecords::parseNewTime);
+    }
+
+    /** Whether the record names a due time after {@code now}. A header that cannot be read names no time. */
+    static boolean isDueAfter(RawRecord record, long now) {
+        try {
+            return record.lastHeader(DELIVER_AT) != null && dueTime(record) > now;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static long dueTime(RawRecord record, ToLongFunction<String> parser) {
         ByteBuffer value = record.lastHeader(DELIVER_AT);
         if (value == null) {
             throw new IllegalArgumentException(
@@ -30,7 +49,7 @@ public final class ScheduleHeaders {
         value.get(bytes);
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         try {
-            return ScheduledRecords.parseTime(text);
+            return parser.applyAsLong(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the header deliver-at is '" + Printable.text(text) + "', and " + e.getMessage(), e);

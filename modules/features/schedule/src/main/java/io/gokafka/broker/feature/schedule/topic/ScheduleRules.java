@@ -60,9 +60,15 @@ public record ScheduleRules(
         Record record = raw.decode();
         checkKey(record.key());
         if (raw.isTombstone()) {
+            // Some producers give each record the header. Only a future time asks for what a cancellation does not do.
+            if (ScheduleHeaders.isDueAfter(raw, now)) {
+                throw new IllegalArgumentException(
+                        "a tombstone cannot be scheduled, because a null value cancels the key's schedule at once:"
+                                + " leave out the header deliver-at to cancel, or schedule a value that marks the deletion");
+            }
             return;
         }
-        if (ScheduleHeaders.dueTime(raw) - now > MAX_AHEAD_MILLIS) {
+        if (ScheduleHeaders.newDueTime(raw) - now > MAX_AHEAD_MILLIS) {
             throw new IllegalArgumentException(
                     "the time in deliver-at is more than ten years ahead: a number must count milliseconds since 1970");
         }
