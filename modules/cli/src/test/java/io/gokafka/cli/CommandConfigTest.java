@@ -46,6 +46,17 @@ class CommandConfigTest {
     }
 
     @Test
+    void fileWithoutAddressesGivesItsLoginToTheContextInUse() throws IOException {
+        shell.environment(Map.of("XDG_CONFIG_HOME", folder.toString()));
+        shell.run("contexts", "add", "prod", "-b", "prod:1");
+        shell.run("contexts", "use", "prod");
+
+        assertEquals("[prod:1]", servers("--command-config", file("security.protocol=SSL\n")));
+        assertTrue(used.getLast().security().isPresent());
+        assertEquals("[own:2]", servers("--command-config", file("bootstrap.servers=own:2\n")));
+    }
+
+    @Test
     void latin1CommentsAndQuotesAreTaken() throws IOException {
         String file = file("# f\u00fcr Tests\r\nbootstrap.servers=\"one:1\"\r\nsecurity.protocol='PLAINTEXT'\r\n");
 

@@ -37,18 +37,17 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
         }
         Optional<String> variable = terminal.variable(ConnectionOptions.VARIABLE);
         Optional<String> selected = Contexts.selected(terminal);
-        if (selected.isPresent() && variable.isEmpty() && file.isEmpty()) {
+        Optional<List<HostPort>> named = variable.map(text -> addresses(ConnectionOptions.VARIABLE, text))
+                .or(() -> file.map(ClientConfig::bootstrapServersOf).filter(found -> !found.isEmpty()));
+        if (selected.isPresent() && named.isEmpty()) {
             if (terminal.isAttended()) {
                 terminal.err().println("gokafka: context " + Texts.printable(selected.get()));
             }
-            return ofContext(terminal, selected.get());
+            ChosenCluster saved = ofContext(terminal, selected.get());
+            return new ChosenCluster(saved.addresses(), file.or(saved::properties), selected);
         }
         ChosenCluster chosen = new ChosenCluster(
-                variable.map(text -> addresses(ConnectionOptions.VARIABLE, text))
-                        .or(() -> file.map(ClientConfig::bootstrapServersOf).filter(found -> !found.isEmpty()))
-                        .orElse(List.of(HostPort.parse(ConnectionOptions.DEFAULT))),
-                file,
-                Optional.empty());
+                named.orElse(List.of(HostPort.parse(ConnectionOptions.DEFAULT))), file, Optional.empty());
         String source = variable.isPresent()
                 ? ConnectionOptions.VARIABLE
                 : file.map(Path::toString).orElse("");
