@@ -48,6 +48,11 @@ class ScheduleCommandsIT {
         assertContains("cancelled order-17", gokafka(0, "schedules cancel " + later + " order-17"));
         assertContains("nothing was cancelled", gokafka(1, "schedules cancel " + later + " order-17"));
 
+        kcat(1, "order-20:", "-P -t " + later + " -K: -Z -H deliver-at=" + due);
+        kcat(0, "sale-1:a\nsale-2:b\nother:c", "-P -t " + later + " -K: -H deliver-at=" + due);
+        assertContains("cancelled 2 scheduled records", gokafka(0, "schedules cancel " + later + " --prefix sale-"));
+        assertContains("is a schedule topic", gokafka(1, "queues create " + mails + " --topic " + later));
+
         gokafka(0, "topics create " + mails);
         gokafka(0, "produce " + later + " --key order-19 soon --deliver-in 1s");
         assertEquals("order-19:soon", kcat(0, "", "-C -t " + mails + " -q -c 1 -f %k:%s%h"));

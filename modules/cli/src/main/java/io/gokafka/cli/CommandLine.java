@@ -64,11 +64,11 @@ final class CommandLine {
         }
         List<String> words = Commands.translated(typed);
         CommandSpec spec = Commands.named(words);
-        Command command = Commands.create(spec);
+        Command command = spec.create();
         int nameWords = spec.name().split(" ").length;
         Binder binder = new Binder(command, common);
-        List<String> plain = binder.bind(
-                spec.name(), words.subList(nameWords, words.size()), () -> Commands.aliases(spec, binder.flags()));
+        List<String> plain =
+                binder.bind(spec.name(), words.subList(nameWords, words.size()), () -> spec.aliases(binder.flags()));
         if (common.help()) {
             terminal.out().text(Help.of(spec));
             return ExitCode.OK;

@@ -13,19 +13,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BadInputTest {
     @Test
-    void unknownCommandIsToldWithNearOnesAndAll() {
-        refused("unknown command 'produec' (did you mean produce?); commands are cluster, server,", "produec");
-        refused("unknown command 'topics lst' (did you mean list?); 'topics' has create, list,", "topics", "lst");
+    void unknownCommandIsToldWithTheNearestOnes() {
+        refused("unknown command 'produec' (did you mean produce?); see 'gokafka help'", "produec");
+        refused("unknown command 'topics lst' (did you mean list?); see 'gokafka help topics'", "topics", "lst");
         refused("'topics' needs one of create, list, describe, settings, alter,", "topics");
         refused("a command comes before its flags, and '--topic' is none", "--topic", "t");
         refused("a command comes before its flags, and '--debug' is none", "--debug", "server");
-        refused("there is no command 'nonsense'", "help", "nonsense");
+        refused("unknown command 'nonsense'; see 'gokafka help'", "help", "nonsense");
+        refused("unknown command 'topics lsit' (did you mean list?)", "help", "topics", "lsit");
+        refused("unknown command 'redrvie' (did you mean groups redrive or queues redrive?)", "redrvie");
+        refused("unknown command 'settings' (did you mean topics settings or groups settings or", "help", "settings");
     }
 
     @Test
-    void unknownFlagIsToldWithNearOnesAndAll() {
+    void unknownFlagIsToldWithTheNearestOnes() {
         refused(
-                "unknown flag --grpc-adr of 'server' (did you mean --grpc-addr?); flags are --id, --grpc-addr,",
+                "unknown flag --grpc-adr of 'server' (did you mean --grpc-addr?); see 'gokafka help server'",
                 "server",
                 "--grpc-adr",
                 "127.0.0.1:1");

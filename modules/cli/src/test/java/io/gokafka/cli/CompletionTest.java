@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.cli.args.Flag;
 import io.gokafka.cli.command.CommandSpec;
 import io.gokafka.cli.command.Commands;
-import io.gokafka.cli.command.Help;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,9 +44,9 @@ class CompletionTest {
     void everyScriptHasEveryCommandAndFlag() {
         for (String shell : List.of("bash", "zsh", "fish")) {
             String script = Shell.alone().run("completion", shell).out();
-            for (CommandSpec spec : Commands.ALL) {
+            for (CommandSpec spec : Commands.all()) {
                 assertTrue(script.contains(spec.name()), shell + " " + spec.name());
-                for (Flag flag : Help.flags(spec)) {
+                for (Flag flag : spec.flags()) {
                     assertTrue(script.contains(flag.name().substring(2)), shell + " " + flag.name());
                 }
             }

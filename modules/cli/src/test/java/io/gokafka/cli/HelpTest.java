@@ -9,58 +9,77 @@ import io.gokafka.cli.command.CommandSpec;
 import io.gokafka.cli.command.Commands;
 import io.gokafka.cli.command.Help;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Wrapping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HelpTest {
     @Test
-    void documentNamesEveryCommandAndFlagAndExitCode() throws IOException {
-        String document = Files.readString(document());
-        for (CommandSpec spec : Commands.ALL) {
-            String section = section(document, spec.name());
-            if (section.contains("with the flags of `acls allow`")) {
-                section += section(document, "acls allow");
-            }
-            for (Flag flag : Help.flags(spec)) {
-                boolean common = List.of(
-                                "--debug",
-                                "--help",
-                                "--output",
-                                "--timeout",
-                                "--bootstrap-server",
-                                "--command-config",
-                                "--context")
-                        .contains(flag.name());
-                assertTrue((common ? document : section).contains("`" + flag.name()), spec.name() + " " + flag.name());
-            }
-        }
-        Arrays.stream(ExitCode.values())
-                .forEach(code -> assertTrue(document.contains("| " + code.code() + " | "), code.toString()));
+    void firstScreenIsShortAndBeginsWithTheFirstSteps() {
+        String screen = Shell.alone().run("help").out();
+
+        assertTrue(screen.lines().count() <= 32, screen);
+        assertTrue(screen.matches(".*\n\nStart: +cluster .*\n +produce .*\n +consume .*\n +join (?s).*"), screen);
     }
 
     @Test
-    void documentNamesNoFlagThatDoesNotExist() throws IOException {
-        List<String> flags = Commands.ALL.stream()
-                .flatMap(spec -> Help.flags(spec).stream())
-                .flatMap(flag -> flag.names().stream())
-                .toList();
+    void everyCommandIsReachedFromTheFirstScreen() {
+        String all = Shell.alone().run("help", "--all").out();
+        for (CommandSpec spec : Commands.all()) {
+            String first = spec.name().split(" ")[0];
+            assertTrue(Help.overview().contains(" " + first), first);
+            assertTrue(Shell.alone().run("help", first).out().contains(spec.name()), spec.name());
+            assertTrue(all.contains("  " + spec.name() + "  "), spec.name());
+        }
+    }
 
-        Pattern.compile("`(--[a-z0-9-]+)")
-                .matcher(Files.readString(document()))
-                .results()
-                .map(match -> match.group(1))
-                .filter(flag -> !flag.equals("--version") && !flag.equals("--"))
-                .forEach(flag -> assertTrue(flags.contains(flag), flag));
+    @Test
+    void everyDeclaredClassIsInTheTableOfContents() throws IOException {
+        List<String> unlisted = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file).contains("\n@Declaration(")) {
+                    unlisted.add(String.valueOf(file.getFileName()));
+                }
+            }
+        }
+        for (CommandSpec spec : Commands.all()) {
+            assertTrue(unlisted.remove(spec.create().getClass().getSimpleName() + ".java"), spec.name());
+        }
+        assertEquals(List.of(), unlisted, "add the words of these commands to FirstWord");
+    }
+
+    @Test
+    void examplesAndOwnFlagsComeBeforeTheCommonFlags() {
+        String help = Shell.alone().run("help", "topics", "empty").out();
+        String[] parts = help.split("Common flags", 2);
+
+        assertTrue(parts[0].matches("(?s).*Examples:\n  gokafka topics empty .*Flags:\n  --dry-run .*"), help);
+        assertFalse(parts[0].contains("--timeout"), help);
+        assertTrue(parts[1].contains("--timeout") && parts[1].contains("docs/operations/daily-work.md"), help);
+    }
+
+    @Test
+    void commonFlagsAndExitCodesHaveTheirOwnScreens() {
+        String flags = Shell.alone().run("help", "flags").out();
+        Commands.all().stream()
+                .flatMap(spec -> spec.flags().stream())
+                .filter(Flag::isCommon)
+                .forEach(flag -> assertTrue(flags.contains("\n  " + flag.name()), flag.name()));
+        String codes = Shell.alone().run("help", "exit-codes").out();
+        Arrays.stream(ExitCode.values()).forEach(exit -> assertTrue(codes.contains("\n  " + exit.code() + " "), codes));
     }
 
     @Test
     void everyCommandHasHelpByFlagAndByName() {
-        for (CommandSpec spec : Commands.ALL) {
+        for (CommandSpec spec : Commands.all()) {
             String[] asFlag = (spec.name() + " --help").split(" ");
             String[] asCommand = ("help " + spec.name()).split(" ");
 
@@ -73,16 +92,18 @@ class HelpTest {
     }
 
     @Test
-    void helpFitsItsWidth() {
-        for (CommandSpec spec : Commands.ALL) {
-            Help.of(spec).lines().forEach(line -> assertTrue(line.length() <= 120, line));
+    void helpFitsItsWidthAndHasNoMarkdown() {
+        Help.overview().lines().forEach(line -> assertTrue(line.length() <= Wrapping.WIDTH, line));
+        for (CommandSpec spec : Commands.all()) {
+            Help.of(spec).lines().forEach(line -> assertTrue(line.length() <= Wrapping.WIDTH, line));
+            assertFalse(Pattern.compile("`|]\\(|\\| ---").matcher(Help.of(spec)).find(), Help.of(spec));
         }
     }
 
     @Test
     void everyFlagIsDescribed() {
-        for (CommandSpec spec : Commands.ALL) {
-            for (Flag flag : Help.flags(spec)) {
+        for (CommandSpec spec : Commands.all()) {
+            for (Flag flag : spec.flags()) {
                 assertFalse(flag.description().isBlank(), flag.name());
                 assertEquals(flag.takesValue(), !flag.placeholder().isEmpty(), spec.name() + " " + flag.name());
             }
@@ -103,24 +124,5 @@ class HelpTest {
     void versionIsShownForPeopleAndPrograms() {
         assertTrue(Shell.alone().run("version").out().startsWith("gokafka "));
         assertTrue(Shell.alone().run("version", "--output", "json").out().startsWith("{\"version\":\""));
-    }
-
-    private static String section(String document, String command) {
-        String heading = "\n### `" + command + "`";
-        int begin = document.indexOf(heading);
-        assertTrue(begin >= 0, "docs/reference/cli.md has no section " + heading.strip());
-        int end = document.indexOf("\n### ", begin + heading.length());
-        return end < 0 ? document.substring(begin) : document.substring(begin, end);
-    }
-
-    private static Path document() {
-        Path here = Path.of("").toAbsolutePath();
-        for (Path folder = here; folder != null; folder = folder.getParent()) {
-            Path document = folder.resolve("docs/reference/cli.md");
-            if (Files.exists(document)) {
-                return document;
-            }
-        }
-        throw new AssertionError("docs/reference/cli.md is not found from " + here);
     }
 }

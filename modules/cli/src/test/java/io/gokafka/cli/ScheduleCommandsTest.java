@@ -123,6 +123,60 @@ class ScheduleCommandsTest {
     }
 
     @Test
+    void prefixAndRangeCancelExactlyTheirRecordsOverManyPages() {
+        holds(IntStream.range(0, 90)
+                .mapToObj(i -> new Schedule(((i % 2 == 0 ? "even-" : "") + i).getBytes(UTF_8), DUE + i, i % 3, i, 1))
+                .toList());
+        cluster.answering(CancelSchedule.class, _ -> new CancelSchedule.Result(Outcome.CANCELLED));
+        String line = "schedules cancel later --prefix even- --from " + (DUE + 10) + " --until " + (DUE + 70);
+
+        assertTrue(run(line + " --dry-run").out().endsWith("would cancel 30 scheduled records of topic later\n"));
+        assertEquals(List.of(), cluster.asked(CancelSchedule.class));
+
+        assertEquals(0, run(line).code());
+        assertEquals(
+                IntStream.range(5, 35).mapToObj(i -> "even-" + 2 * i).toList(),
+                cluster.asked(CancelSchedule.class).stream()
+                        .map(each -> new String(each.key(), UTF_8))
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void selectionGivesAnArrayAndFailsUnlessAllIsCancelled() {
+        holds(List.of(new Schedule("a".getBytes(UTF_8), DUE, 0, 0, 1)));
+        assertEquals("[]\n", run("schedules cancel later --prefix b --json").out());
+        assertEquals(
+                "[{\"key\":\"a\",\"outcome\":\"would_cancel\"}\n]\n",
+                run("schedules cancel later --all --dry-run --json").out());
+
+        cluster.answering(CancelSchedule.class, _ -> new CancelSchedule.Result(Outcome.UNCERTAIN));
+        assertRefused(1, "may have been delivered", "schedules cancel later --all");
+        cluster.answering(CancelSchedule.class, _ -> {
+            throw new RequestException(ErrorCode.TOPIC_DENIED, "denied");
+        });
+        assertRefused(1, "others may still wait", "schedules cancel later --all");
+    }
+
+    @Test
+    void unclearChoiceOrDryRunCancelsNothing() {
+        holds(List.of());
+        assertRefused(2, "KEY is missing", "schedules cancel later");
+        assertRefused(2, "exclude each other", "schedules cancel later a --all");
+        assertRefused(2, "--all excludes", "schedules cancel later --prefix a --all");
+        assertRefused(2, "--prefix is empty", "schedules cancel later --prefix=");
+        assertRefused(2, "range of times is empty", "schedules cancel later --from " + TIME + " --until " + TIME);
+        assertRefused(2, "without separators", "schedules cancel later --until 20270301090000");
+        assertRefused(1, "nothing was cancelled for a", "schedules cancel later a --dry-run");
+        assertEquals(List.of(), cluster.asked(CancelSchedule.class));
+    }
+
+    @Test
+    void scheduleTopicIsNotReadAsAQueue() {
+        assertRefused(1, "read the target topic mails", "consume later --queue mailer");
+    }
+
+    @Test
     void eachKindOfInputGetsTheDueTime() {
         for (String input : List.of("--key a value", "--key-separator :", "--input json")) {
             assertEquals(DUE, producedTime(input + " --deliver-at 2027-03-01T10:00:00+01:00"));

@@ -84,7 +84,8 @@ public final class Binder {
                 annotation.placeholder(),
                 annotation.description(),
                 type != boolean.class,
-                type == List.class);
+                type == List.class,
+                description.getObject() instanceof CommonFlags);
     }
 
     private record Unshield(List<ParsedArguments.Use> uses) implements IStringConverterInstanceFactory {

@@ -11,9 +11,15 @@ import java.util.stream.Stream;
  * @param description for people
  * @param takesValue whether a value follows it
  * @param isRepeatable whether it may be given more than once
+ * @param isCommon whether it is one of the {@link CommonFlags}
  */
 public record Flag(
-        List<String> names, String placeholder, String description, boolean takesValue, boolean isRepeatable) {
+        List<String> names,
+        String placeholder,
+        String description,
+        boolean takesValue,
+        boolean isRepeatable,
+        boolean isCommon) {
     public Flag {
         names = List.copyOf(names);
     }
@@ -21,7 +27,7 @@ public record Flag(
     /** With further spellings behind those that it has. */
     public Flag withNames(List<String> more) {
         List<String> all = Stream.concat(names.stream(), more.stream()).toList();
-        return new Flag(all, placeholder, description, takesValue, isRepeatable);
+        return new Flag(all, placeholder, description, takesValue, isRepeatable, isCommon);
     }
 
     /** The usual spelling. */

@@ -112,7 +112,7 @@ public record ParsedArguments(List<Use> flags, List<String> plain) {
     private static CliException unknown(String command, String word, List<Flag> known) {
         List<String> names = known.stream().map(Flag::name).toList();
         String near = Suggestions.didYouMean(normalised(word), names);
-        return CliException.usage("unknown flag " + word + " of '" + command + "'" + near + "; flags are "
-                + String.join(", ", names) + "; put -- before a plain argument that begins with a dash");
+        return CliException.usage("unknown flag " + word + " of '" + command + "'" + near + "; see 'gokafka help "
+                + command + "'; put -- before a plain argument that begins with a dash");
     }
 }

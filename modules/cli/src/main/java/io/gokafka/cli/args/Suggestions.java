@@ -1,7 +1,6 @@
 package io.gokafka.cli.args;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,24 +10,28 @@ public final class Suggestions {
 
     private Suggestions() {}
 
-    /** Names near to a word, the nearest first. */
+    /** The names that are nearest to a word, then the names that begin with the word. */
     public static List<String> near(String word, Collection<String> names) {
         int limit = Math.max(1, Math.min(3, word.replace("-", "").length() / 3));
-        Stream<String> close = names.stream()
-                .filter(name -> distance(word, name) <= limit)
-                .sorted(Comparator.comparingInt(name -> distance(word, name)));
+        int least = names.stream().mapToInt(name -> distance(word, name)).reduce(limit, Math::min);
+        Stream<String> close = names.stream().filter(name -> distance(word, name) == least);
         Stream<String> longer = names.stream().filter(name -> word.length() > 3 && name.startsWith(word));
         return Stream.concat(close, longer).distinct().limit(MOST).toList();
     }
 
     /** " (did you mean a or b?)", or nothing. */
     public static String didYouMean(String word, Collection<String> names) {
-        List<String> near = near(word, names);
+        return question(near(word, names));
+    }
+
+    /** The same question for names that the caller has chosen. */
+    public static String question(List<String> near) {
         return near.isEmpty() ? "" : " (did you mean " + String.join(" or ", near) + "?)";
     }
 
-    /** Levenshtein's distance. */
+    /** Levenshtein's distance, in which two swapped neighbours count as one slip. */
     static int distance(String a, String b) {
+        int[] twoAbove = {};
         int[] above = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
             above[j] = j;
@@ -39,7 +42,11 @@ public final class Suggestions {
             for (int j = 1; j <= b.length(); j++) {
                 int change = above[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
                 row[j] = Math.min(change, 1 + Math.min(above[j], row[j - 1]));
+                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
+                    row[j] = Math.min(row[j], twoAbove[j - 2] + 1);
+                }
             }
+            twoAbove = above;
             above = row;
         }
         return above[b.length()];

@@ -83,7 +83,7 @@ public final class Values {
      */
     public static long dueTime(String flag, String text) {
         try {
-            return ScheduledRecords.parseTime(text);
+            return ScheduledRecords.parseNewTime(text);
         } catch (IllegalArgumentException e) {
             throw CliException.usage(flag + " is '" + text + "', and " + e.getMessage());
         }

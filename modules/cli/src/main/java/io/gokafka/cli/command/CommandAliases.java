@@ -116,7 +116,7 @@ final class CommandAliases {
     private static boolean isCommand(String word) {
         return FIRST_WORDS.containsKey(word)
                 || INSTEAD.containsKey(word)
-                || !Commands.about(word).isEmpty();
+                || FirstWord.of(word).isPresent();
     }
 
     /** As {@code create topic}. */

@@ -1,15 +1,90 @@
 package io.gokafka.cli.command;
 
+import io.gokafka.cli.args.Binder;
+import io.gokafka.cli.args.Flag;
+import io.gokafka.cli.args.FlagAliases;
+import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.CommonOptions;
+import io.gokafka.cli.command.shared.Declaration;
+import java.util.List;
+
 /**
- * What there is to know of a command without making it.
+ * A command that exists. The command's class is loaded only when more than the name is needed.
  *
- * @param name the words that name it, as {@code topics create}
- * @param arguments its plain arguments, as help shows them; may be empty
- * @param summary one line
+ * @param name the words that name the command, as {@code topics create}
+ * @param chapter the package of the command's class
  */
-public record CommandSpec(String name, String arguments, String summary) {
-    /** As help shows it. */
+public record CommandSpec(String name, Chapter chapter) {
+    /** A new instance, whose flags are not set yet. */
+    public Command create() {
+        try {
+            return type().getDeclaredConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the command '" + name + "' cannot be made", e);
+        }
+    }
+
+    /** The positional arguments, as the help shows them; may be empty. */
+    public String arguments() {
+        return declaration().arguments();
+    }
+
+    /** One line, in lower case. */
+    public String summary() {
+        return declaration().summary();
+    }
+
+    /** Lines for a shell. */
+    public List<String> examples() {
+        return List.of(declaration().examples());
+    }
+
+    /** The Markdown of {@link Declaration#details}; may be empty. */
+    public String details() {
+        return declaration().details();
+    }
+
+    /** The form of the command line. */
     public String usage() {
-        return "gokafka " + name + (arguments.isEmpty() ? "" : " " + arguments) + " [FLAGS]";
+        return "gokafka " + name + (arguments().isEmpty() ? "" : " " + arguments()) + " [FLAGS]";
+    }
+
+    /** All flags, in the order of the help. */
+    public List<Flag> flags() {
+        return new Binder(create(), new CommonOptions()).flags();
+    }
+
+    /** The same flags, each also with the letters that stand for the flag. */
+    public List<Flag> flagsWithLetters() {
+        List<Flag> flags = flags();
+        FlagAliases aliases = aliases(flags);
+        return flags.stream()
+                .map(flag -> flag.withNames(aliases.lettersOf(flag)))
+                .toList();
+    }
+
+    /** What else is taken for the command's flags. */
+    public FlagAliases aliases(List<Flag> flags) {
+        return FlagAliasTable.of(this, flags);
+    }
+
+    private Declaration declaration() {
+        Declaration declaration = type().getAnnotation(Declaration.class);
+        if (declaration == null) {
+            throw new IllegalStateException(type() + " needs the annotation @Declaration");
+        }
+        return declaration;
+    }
+
+    private Class<? extends Command> type() {
+        StringBuilder className = new StringBuilder(chapter.packageName()).append('.');
+        for (String word : name.replace('-', ' ').split(" ")) {
+            className.append(Character.toUpperCase(word.charAt(0))).append(word, 1, word.length());
+        }
+        try {
+            return Class.forName(className.append("Command").toString()).asSubclass(Command.class);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("the command '" + name + "' needs the class " + className, e);
+        }
     }
 }

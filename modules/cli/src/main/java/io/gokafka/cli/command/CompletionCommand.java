@@ -1,6 +1,7 @@
 package io.gokafka.cli.command;
 
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.completion.Entry;
 import io.gokafka.cli.completion.Shell;
@@ -10,7 +11,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints a script that makes a shell complete command lines. */
+@Declaration(
+        arguments = "bash|zsh|fish",
+        summary = "print a script that completes commands and flags in a shell",
+        examples = {
+            "source <(gokafka completion bash)",
+            "gokafka completion zsh > ~/.zfunc/_gokafka # into a directory of fpath",
+            "gokafka completion fish > ~/.config/fish/completions/gokafka.fish"
+        },
+        details = """
+                The script completes commands, flags, values and files. The script also completes topics, groups and
+                brokers if the cluster answers within a second.
+                """)
 final class CompletionCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) {
@@ -21,8 +33,8 @@ final class CompletionCommand implements Command {
                 .findFirst()
                 .orElseThrow(
                         () -> CliException.usage("'" + name + "' is no shell that is known; write bash, zsh or fish"));
-        List<Entry> commands = Commands.ALL.stream()
-                .map(spec -> Entry.of(spec.name(), spec.arguments(), spec.summary(), Help.flags(spec)))
+        List<Entry> commands = Commands.all().stream()
+                .map(spec -> Entry.of(spec.name(), spec.arguments(), spec.summary(), spec.flags()))
                 .toList();
         invocation.out().text(shell.script(commands));
         return ExitCode.OK;

@@ -50,6 +50,7 @@ final class FlagAliasTable {
             same("produce", "-f -l", "--file"),
             same("produce", "--request-required-acks", "--acks"),
             other("produce", "--property --reader-property", "write --key-separator : for lines of KEY:VALUE"),
+            other("produce", "-Z", "write --tombstone with --key KEY, or with a key in each line"),
             same("produce", "--schema", "--value-schema"),
             other("produce", "--schema-id --schema-key-id", "write --value-schema id:N, or --key-schema id:N"),
             same("consume", "--use-schema-registry", "--decode"),

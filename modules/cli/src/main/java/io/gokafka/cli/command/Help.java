@@ -1,82 +1,143 @@
 package io.gokafka.cli.command;
 
-import io.gokafka.cli.args.Binder;
 import io.gokafka.cli.args.Flag;
-import io.gokafka.cli.args.FlagAliases;
-import io.gokafka.cli.command.shared.CommonOptions;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Markdown;
+import io.gokafka.cli.text.Wrapping;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Help as text. It is made from the commands themselves, so that it cannot differ from what they take. */
+/** The screens of the help. The screens are made from the commands' declarations. */
 public final class Help {
-    private static final int WIDTH = 110;
+    private static final String INDENT = "  ";
+    private static final int PURPOSE_WIDTH = 10;
+    private static final int WORD_WIDTH = 14;
+
+    /** A longer term gets a line of its own, so that one flag does not squeeze the descriptions of all flags. */
+    private static final int MAX_TERM_WIDTH = 28;
 
     private Help() {}
 
-    /** All commands in a line each. */
+    /** The first screen: the first words by purpose. */
     public static String overview() {
-        return "gokafka: a replicated log broker, and the commands to use it\n\nCommands:\n"
-                + commands(Commands.ALL)
-                + "\nWith most: --bootstrap-server HOST:PORT[,HOST:PORT] (default 127.0.0.1:9092, or the environment's"
-                + " GOKAFKA_BOOTSTRAP_SERVER),\n--context NAME, --output text|json, --timeout, --help.\n\nExit codes:\n"
-                + Arrays.stream(ExitCode.values())
-                        .map(code -> String.format("  %-4d %s", code.code(), code.meaning()) + "\n")
-                        .collect(Collectors.joining())
-                + "\nStart with: gokafka cluster\nMore: gokafka help COMMAND\n";
-    }
-
-    /** Some commands in a line each. */
-    static String list(List<CommandSpec> specs) {
-        return "Commands:\n" + commands(specs) + "\nMore: gokafka help "
-                + specs.getFirst().name() + "\n";
-    }
-
-    /** What a command does, its arguments and its flags. */
-    public static String of(CommandSpec spec) {
-        List<Flag> flags = flagsWithLetters(spec);
-        int width = flags.stream().mapToInt(f -> f.usage().length()).max().orElse(0) + 2;
-        String indent = " ".repeat(width + 2);
-        return capital(spec.summary()) + ".\n\n  " + spec.usage() + "\n\n" + Notes.of(spec.name()) + "Flags:\n"
-                + flags.stream()
-                        .map(f -> "  " + f.usage()
-                                + " ".repeat(width - f.usage().length()) + wrapped(f.description(), indent))
-                        .collect(Collectors.joining());
-    }
-
-    /** The flags of a command, in the order of help. */
-    public static List<Flag> flags(CommandSpec spec) {
-        return new Binder(Commands.create(spec), new CommonOptions()).flags();
-    }
-
-    private static List<Flag> flagsWithLetters(CommandSpec spec) {
-        List<Flag> flags = flags(spec);
-        FlagAliases aliases = FlagAliasTable.of(spec, flags);
-        return flags.stream()
-                .map(flag -> flag.withNames(aliases.lettersOf(flag)))
-                .toList();
-    }
-
-    private static String commands(List<CommandSpec> specs) {
-        int width = specs.stream().mapToInt(s -> s.name().length()).max().orElse(0) + 2;
-        return specs.stream()
-                .map(s -> "  " + s.name() + " ".repeat(width - s.name().length()) + s.summary() + "\n")
-                .collect(Collectors.joining());
-    }
-
-    private static String wrapped(String text, String indent) {
-        StringBuilder lines = new StringBuilder();
-        int column = indent.length();
-        for (String word : text.split(" ")) {
-            if (column + word.length() > WIDTH && column > indent.length()) {
-                lines.append('\n').append(indent);
-                column = indent.length();
+        StringBuilder text = new StringBuilder("gokafka: a replicated log broker. Start with: gokafka cluster\n\n");
+        for (FirstWord.Purpose purpose : FirstWord.Purpose.values()) {
+            String label = capital(purpose.name().toLowerCase(Locale.ROOT)) + ":";
+            for (String line : lines(purpose)) {
+                text.append(padded(label, PURPOSE_WIDTH)).append(line).append('\n');
+                label = "";
             }
-            lines.append(column > indent.length() ? " " : "").append(word);
-            column += word.length() + 1;
         }
-        return lines.append('\n').toString();
+        return text.append(
+                        "\nMore: gokafka help COMMAND, gokafka help flags, gokafka help exit-codes, gokafka help --all\n")
+                .toString();
+    }
+
+    /** What a command does: its examples and its own flags first. */
+    public static String of(CommandSpec spec) {
+        List<Flag> flags = spec.flagsWithLetters();
+        String examples = spec.examples().stream()
+                .map(line -> Wrapping.command(INDENT, line))
+                .collect(Collectors.joining());
+        String common = flags.stream().filter(Flag::isCommon).map(Flag::name).collect(Collectors.joining(", "));
+        return paragraphs(
+                sentence(spec.summary()),
+                INDENT + spec.usage() + "\n",
+                headed("Examples", examples),
+                headed(
+                        "Flags",
+                        table(
+                                flags.stream().filter(flag -> !flag.isCommon()).toList(),
+                                Flag::usage,
+                                Flag::description)),
+                Markdown.plain(spec.details()),
+                headed("Common flags (see 'gokafka help flags')", Wrapping.hanging(INDENT, common)),
+                manual(spec.details() + spec.chapter().introduction()));
+    }
+
+    /** The commands of a noun. */
+    static String of(FirstWord noun) {
+        String introduction = noun.chapter().introduction();
+        return paragraphs(
+                sentence(noun.summary()),
+                list(noun.commands()),
+                Markdown.plain(introduction),
+                manual(introduction) + "More: gokafka help "
+                        + noun.commands().getFirst().name() + "\n");
+    }
+
+    /** Commands in a line each. */
+    static String list(List<CommandSpec> specs) {
+        return headed("Commands", table(specs, CommandSpec::name, CommandSpec::summary));
+    }
+
+    /** The flags that most commands have; {@code status} has them all. */
+    static String commonFlags() {
+        List<Flag> flags = FirstWord.STATUS.commands().getFirst().flagsWithLetters();
+        return headed(
+                "Common flags", table(flags.stream().filter(Flag::isCommon).toList(), Flag::usage, Flag::description));
+    }
+
+    static String exitCodes() {
+        return headed(
+                "Exit codes",
+                table(List.of(ExitCode.values()), exit -> Integer.toString(exit.code()), ExitCode::meaning));
+    }
+
+    /** A summary as a line of its own. */
+    public static String sentence(String summary) {
+        return capital(summary) + ".\n";
+    }
+
+    private static List<String> lines(FirstWord.Purpose purpose) {
+        List<String> lines = new ArrayList<>();
+        boolean isBrief = purpose == FirstWord.Purpose.OTHER;
+        for (FirstWord first : FirstWord.values()) {
+            if (first.purpose() == purpose) {
+                lines.add(isBrief ? first.word() : padded(first.word(), WORD_WIDTH) + first.summary());
+            }
+        }
+        return isBrief ? List.of(String.join(", ", lines)) : lines;
+    }
+
+    private static <T> String table(List<T> rows, Function<T, String> term, Function<T, String> meaning) {
+        int width = rows.stream()
+                .map(term)
+                .mapToInt(String::length)
+                .filter(length -> length <= MAX_TERM_WIDTH)
+                .max()
+                .orElse(0);
+        StringBuilder text = new StringBuilder();
+        for (T row : rows) {
+            String label = term.apply(row);
+            if (label.length() > width) {
+                text.append(INDENT).append(label).append('\n');
+                label = "";
+            }
+            text.append(Wrapping.hanging(INDENT + padded(label, width + 2), meaning.apply(row)));
+        }
+        return text.toString();
+    }
+
+    private static String manual(String markdown) {
+        List<String> pages = Markdown.pages(markdown);
+        return pages.isEmpty() ? "" : Wrapping.hanging("Manual: ", String.join(", ", pages));
+    }
+
+    private static String headed(String heading, String lines) {
+        return lines.isEmpty() ? "" : heading + ":\n" + lines;
+    }
+
+    private static String paragraphs(String... parts) {
+        return Arrays.stream(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining("\n"));
+    }
+
+    private static String padded(String text, int width) {
+        return text + " ".repeat(Math.max(1, width - text.length()));
     }
 
     private static String capital(String text) {

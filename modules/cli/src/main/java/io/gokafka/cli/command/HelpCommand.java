@@ -1,39 +1,57 @@
 package io.gokafka.cli.command;
 
-import io.gokafka.cli.args.Suggestions;
+import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import java.util.List;
+import java.util.Optional;
 
-/** Shows what there is, or what a command does. */
+@Declaration(
+        arguments = "[COMMAND...]",
+        summary = "show the commands, or the examples and flags of one command",
+        examples = {"gokafka help topics", "gokafka help topics create"},
+        details = "`help flags` explains the common flags, and `help exit-codes` lists the exit codes.")
 final class HelpCommand implements Command {
+    @Parameter(names = "--all", order = 1, description = "List every command, in a line each")
+    private boolean all;
+
     @Override
     public ExitCode run(Invocation invocation) {
         String first = invocation.plain().next();
         String second = invocation.plain().next();
         invocation.plain().end();
         if (first == null) {
-            invocation.out().text(Help.overview());
+            invocation.out().text(all ? Help.list(Commands.all()) : Help.overview());
+        } else if (all) {
+            throw CliException.usage("a command and --all exclude each other; leave out one of them");
         } else {
-            List<String> words = Commands.translated(second == null ? List.of(first) : List.of(first, second));
-            invocation.out().text(about(String.join(" ", words)));
+            invocation.out().text(about(second == null ? List.of(first) : List.of(first, second)));
         }
         return ExitCode.OK;
     }
 
-    private static String about(String name) {
-        List<CommandSpec> specs = Commands.about(name);
-        if (specs.isEmpty()) {
-            String first = name.split(" ")[0];
-            if (!Commands.under(first).isEmpty()) {
-                var _ = Commands.named(List.of(name.split(" "))); // tells those of the group
-            }
-            List<String> names = Commands.ALL.stream().map(CommandSpec::name).toList();
-            throw CliException.usage("there is no command '" + name + "'" + Suggestions.didYouMean(name, names)
-                    + "; commands are " + String.join(", ", names));
+    private static String about(List<String> words) {
+        return switch (String.join(" ", words)) {
+            case "flags" -> Help.commonFlags();
+            case "exit-codes" -> Help.exitCodes();
+            default -> aboutCommand(Commands.translated(words));
+        };
+    }
+
+    private static String aboutCommand(List<String> words) {
+        String name = String.join(" ", words);
+        Optional<FirstWord> first = FirstWord.of(name);
+        if (first.isPresent()) {
+            List<CommandSpec> specs = first.get().commands();
+            return specs.size() == 1 ? Help.of(specs.getFirst()) : Help.of(first.get());
         }
-        return specs.size() == 1 ? Help.of(specs.getFirst()) : Help.list(specs);
+        CommandSpec spec = Commands.named(words);
+        if (!spec.name().equals(name)) {
+            throw CliException.usage("unknown command '" + name + "'; see 'gokafka help " + spec.name() + "'");
+        }
+        return Help.of(spec);
     }
 }

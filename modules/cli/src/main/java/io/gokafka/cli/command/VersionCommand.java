@@ -2,11 +2,12 @@ package io.gokafka.cli.command;
 
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 
-/** Shows the version. */
+@Declaration(summary = "show the version", examples = "gokafka version", details = "`gokafka --version` does the same.")
 final class VersionCommand implements Command {
     @ParametersDelegate
     private final OutputOptions output = new OutputOptions();

@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ParsedArgumentsTest {
-    private static final Flag ADDR = new Flag(List.of("--grpc-addr"), "HOST:PORT", "", true, false);
-    private static final Flag FOLLOW = new Flag(List.of("--follow"), "", "", false, false);
-    private static final Flag HELP = new Flag(List.of("--help", "-h"), "", "", false, false);
+    private static final Flag ADDR = new Flag(List.of("--grpc-addr"), "HOST:PORT", "", true, false, false);
+    private static final Flag FOLLOW = new Flag(List.of("--follow"), "", "", false, false, false);
+    private static final Flag HELP = new Flag(List.of("--help", "-h"), "", "", false, false, false);
 
     @Test
     void allSpellingsOfAFlagAreTheSame() {

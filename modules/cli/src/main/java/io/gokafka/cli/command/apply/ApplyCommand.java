@@ -8,6 +8,7 @@ import io.gokafka.broker.admin.DeletionRisk;
 import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Confirmation;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.PreviewViews;
 import io.gokafka.cli.error.CliException;
@@ -28,6 +29,27 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Makes a cluster match a file. A run is not atomic, and a second run finishes an interrupted run. */
+@Declaration(
+        arguments = "FILE",
+        summary = "create and change topics, queues, users, ACLs and quotas from a YAML file",
+        examples = {"gokafka apply cluster.yaml --dry-run", "gokafka apply cluster.yaml"},
+        details = """
+                The whole [file](docs/operations/apply.md) is checked before the first change. No topic, queue or user
+                is ever deleted, and a second run changes nothing. Some changes [need a
+                flag](docs/operations/apply.md#what-needs-a-flag). FILE may be `-` for standard input. `gokafka export`
+                prints such a file:
+
+                    topics:
+                      orders: {partitions: 12, config: {retention.ms: 7d}}
+                    queues:
+                      mailer: {topic: mails, attempts: 8}
+                    users:
+                      billing:
+                        password-file: secrets/billing
+                        allow:
+                          - {topic: "orders*", operations: [read]}
+                        quotas: {consumer_byte_rate: 10MiB}
+                """)
 public final class ApplyCommand extends ClientCommand {
     private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(30);
 

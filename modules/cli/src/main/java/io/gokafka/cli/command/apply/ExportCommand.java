@@ -10,6 +10,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
@@ -32,7 +33,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints what a cluster has as a file for {@code apply}, sorted and without secrets. */
+@Declaration(
+        summary = "print the topics, queues, users, ACLs and quotas as a YAML file",
+        examples = {"gokafka export > cluster.yaml", "gokafka export --only topics,queues"},
+        details = "The file is for [`apply`](#apply), and has no secrets.")
 public final class ExportCommand implements Command {
     private static final List<String> PARTS = List.of("topics", "queues", "users", "quotas");
     private static final Place NO_FILE = new Place("the cluster", 0);

@@ -2,12 +2,13 @@ package io.gokafka.cli.command.backups;
 
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
-/** Ends the running restore, and deletes its topics. */
+@Declaration(summary = "end a running restore, and delete its topics", examples = "gokafka backups cancel-restore")
 public final class BackupsCancelRestoreCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

@@ -4,13 +4,17 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 
-/** Makes a backup, and waits for its end. */
+@Declaration(
+        summary = "make a backup of the running cluster",
+        examples = "gokafka backups create",
+        details = "The command waits for the end of the backup.")
 public final class BackupsCreateCommand extends ClientCommand {
     @Parameter(names = "--full", order = 1, description = "Upload all records again, as after damage in the store")
     private boolean full;

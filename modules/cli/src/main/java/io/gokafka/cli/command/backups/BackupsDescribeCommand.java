@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.DescribeBackupContent;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
@@ -14,7 +15,14 @@ import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Shows the topics and groups of a backup, and what the backup lacks. */
+@Declaration(
+        arguments = "BACKUP",
+        summary = "show the topics, sizes and groups of a backup",
+        examples = "gokafka backups describe latest",
+        details = """
+                The command also shows what a partial backup lacks. The command shows only the topics and groups that
+                the user may describe.
+                """)
 public final class BackupsDescribeCommand extends ClientCommand {
     @Parameter(
             names = "--from",

@@ -3,13 +3,16 @@ package io.gokafka.cli.command.backups;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.ListBackups;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 
-/** Lists the backups in a store. */
+@Declaration(
+        summary = "list the backups in an object store",
+        examples = {"gokafka backups list", "gokafka backups list --from s3://backups/shop"})
 public final class BackupsListCommand extends ClientCommand {
     @Parameter(
             names = "--from",

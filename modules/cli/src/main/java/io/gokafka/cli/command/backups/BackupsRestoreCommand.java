@@ -6,6 +6,7 @@ import io.gokafka.api.request.CheckRestore;
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -21,7 +22,24 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Restores a backup, and waits until its topics are served. */
+@Declaration(
+        arguments = "BACKUP",
+        summary = "restore a cluster or some topics, with the same offsets",
+        examples = {
+            "gokafka backups restore latest --dry-run",
+            "gokafka backups restore latest --topics orders --as orders-restored"
+        },
+        details = """
+                The command waits until the restored topics are served. The command ends with a list of what is not as
+                it was in the backup.
+
+                - `--topics` restores no users, ACLs or quotas. `--exclude-topics` restores the rest of the whole
+                  cluster.
+                - A cluster with fewer brokers than the replication factor adds the replicas as brokers join.
+                - `--skip-missing` also goes on without what a partial backup lacks.
+                - With `--replace`, groups with members get the backup's positions too.
+                - `--dry-run` also shows why the restore would be refused.
+                """)
 public final class BackupsRestoreCommand extends ClientCommand {
     @Parameter(
             names = "--from",

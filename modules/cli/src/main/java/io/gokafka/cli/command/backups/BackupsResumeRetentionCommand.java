@@ -2,6 +2,7 @@ package io.gokafka.cli.command.backups;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
@@ -9,7 +10,9 @@ import io.gokafka.client.GokafkaClient;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lets retention delete the old records of restored topics. */
+@Declaration(
+        summary = "let retention delete the old records of restored topics",
+        examples = {"gokafka backups resume-retention", "gokafka backups resume-retention --topics orders,payments"})
 public final class BackupsResumeRetentionCommand extends ClientCommand {
     @Parameter(
             names = "--topics",

@@ -3,6 +3,7 @@ package io.gokafka.cli.command.backups;
 import io.gokafka.api.request.BackupStatus;
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -12,7 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Shows the last backup, the running backup or restore, and what needs attention. */
+@Declaration(
+        summary = "show the last backup, and a running backup or restore",
+        examples = "gokafka backups status",
+        details = """
+                The command shows the last good backup, a running backup or restore, and the topics whose retention is
+                paused.
+                """)
 public final class BackupsStatusCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

@@ -3,13 +3,18 @@ package io.gokafka.cli.command.backups;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.VerifyBackup;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Progress;
 import io.gokafka.client.GokafkaClient;
 
-/** Has a broker read and check every object of a backup. */
+@Declaration(
+        arguments = "BACKUP",
+        summary = "read and check every object of a backup",
+        examples = "gokafka backups verify latest",
+        details = "A broker reads the objects. Exit code 0 means that the backup is whole.")
 public final class BackupsVerifyCommand extends ClientCommand {
     @Parameter(
             names = "--from",

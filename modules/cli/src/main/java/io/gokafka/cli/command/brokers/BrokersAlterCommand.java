@@ -12,6 +12,7 @@ import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Confirmation;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.PreviewViews;
 import io.gokafka.cli.command.shared.SettingOptions;
@@ -21,7 +22,17 @@ import io.gokafka.client.GokafkaClient;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes settings of all running brokers, or of one. */
+@Declaration(
+        arguments = "[ID]",
+        summary = "change settings of the cluster or of one broker, while the brokers run",
+        examples = {
+            "gokafka brokers alter --config cluster.name=shop",
+            "gokafka brokers alter --config log.retention.ms=86400000 --dry-run"
+        },
+        details = """
+                [`brokers settings`](#brokers-settings) lists these settings. The output, `--dry-run` and `--yes` are
+                those of [`topics alter`](#topics-alter).
+                """)
 public final class BrokersAlterCommand extends ClientCommand {
     @ParametersDelegate
     private final SettingOptions settings = new SettingOptions();

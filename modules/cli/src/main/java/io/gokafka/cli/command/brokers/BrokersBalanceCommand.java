@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -15,7 +16,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows, starts or pauses balance and repair, and pins partitions. */
+@Declaration(
+        summary = "show, plan, start or pause balance and repair; pin partitions",
+        examples = {
+            "gokafka brokers balance --dry-run",
+            "gokafka brokers balance --start --wait",
+            "gokafka brokers balance --unpin orders"
+        },
+        details = """
+                Without a flag, the command shows what [balance and repair](docs/operations/balancing.md) are doing,
+                with the bytes and the time that are left. A new cluster balances and repairs itself. An upgraded
+                cluster waits for `--start`. A partition that an operator has placed is pinned: balance leaves the
+                partition alone until `--unpin`.
+
+                `--dry-run` plans for the cluster as it is now, and lists up to 1,000 partitions. Once balance is at
+                rest, `--wait` waits up to 15 s until the preferred leaders lead.
+                """)
 public final class BrokersBalanceCommand extends ClientCommand {
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final Duration LEADERS_FOLLOW = Duration.ofSeconds(15);

@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
@@ -13,7 +14,11 @@ import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.stream.Collectors;
 
-/** Has a broker describe itself. */
+@Declaration(
+        arguments = "ID",
+        summary = "show a broker's version, plugins, replicas and disk use",
+        examples = "gokafka brokers describe node1",
+        details = "The command also shows the broker's features, its uptime, the log directory and its free space.")
 public final class BrokersDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

@@ -8,6 +8,7 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -19,7 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Drains a broker and waits until it has handed over its leadership, or ends the drain. */
+@Declaration(
+        arguments = "ID",
+        summary = "move leadership off a broker for its maintenance, or end that",
+        examples = {"gokafka brokers drain node3", "gokafka brokers drain node3 --cancel"},
+        details = """
+                The command [prepares a broker for maintenance](docs/operations/balancing.md#drain-a-broker), and
+                returns when the broker has handed over its leadership. Repair spares a drained broker: its replicas are
+                not made again elsewhere, however long the broker is down. The broker stays drained through restarts,
+                until `--cancel`.
+                """)
 public final class BrokersDrainCommand extends ClientCommand {
     private static final Duration LOOK = Duration.ofMillis(250);
 

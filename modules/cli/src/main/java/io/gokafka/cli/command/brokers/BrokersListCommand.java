@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -14,7 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists the brokers. */
+@Declaration(summary = "list the brokers of the cluster", examples = "gokafka brokers list", details = """
+                For each broker: id, node id (`NUMBER`), whether it is alive or being removed, its role in the metadata
+                quorum, its numbers of leaders and replicas, its [feature
+                level](docs/operations/upgrading.md#the-feature-level), rack and addresses. The command warns of ports
+                that other machines can reach without TLS.
+                """)
 public final class BrokersListCommand extends ClientCommand {
     /** One that hangs must not hold up the list. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);

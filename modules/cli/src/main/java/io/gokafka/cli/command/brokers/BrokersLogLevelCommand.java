@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.BrokerId;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
@@ -11,7 +12,12 @@ import io.gokafka.client.GokafkaClient;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code brokers log-level}. */
+@Declaration(
+        arguments = "ID [LEVEL]",
+        summary = "show or change how much a running broker logs",
+        examples = {"gokafka brokers log-level node1", "gokafka brokers log-level node1 debug --logger io.gokafka.raft"
+        },
+        details = "A change lasts until the broker's next start.")
 public final class BrokersLogLevelCommand extends ClientCommand {
     @Parameter(
             names = "--logger",

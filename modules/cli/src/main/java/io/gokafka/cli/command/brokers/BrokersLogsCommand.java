@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -12,7 +13,10 @@ import io.gokafka.client.GokafkaClient;
 import java.util.Comparator;
 import java.util.List;
 
-/** Shows what the logs of a broker take on its disk. */
+@Declaration(
+        arguments = "ID",
+        summary = "show the size and the offset lag of each replica on a broker",
+        examples = "gokafka brokers logs node1")
 public final class BrokersLogsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

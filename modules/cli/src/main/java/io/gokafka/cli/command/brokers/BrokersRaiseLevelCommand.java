@@ -3,6 +3,7 @@ package io.gokafka.cli.command.brokers;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -10,7 +11,15 @@ import io.gokafka.client.GokafkaClient;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** {@code brokers raise-level}: ends the time in which an upgrade can be rolled back. */
+@Declaration(
+        arguments = "[LEVEL]",
+        summary = "finish an upgrade: raise a held feature level for good",
+        examples = {"gokafka brokers raise-level --dry-run", "gokafka brokers raise-level"},
+        details = """
+                The command raises a [held feature level](docs/operations/upgrading.md#an-upgrade-with-a-way-back) for
+                good, by default to the highest level that a broker knows. Every broker must answer, and must know the
+                level.
+                """)
 public final class BrokersRaiseLevelCommand extends ClientCommand {
     @Parameter(names = "--dry-run", order = 1, description = "Only check that every broker knows the level")
     private boolean dryRun;

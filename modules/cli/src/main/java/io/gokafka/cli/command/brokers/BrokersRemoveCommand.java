@@ -5,6 +5,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.command.topics.MoveProgress;
@@ -13,7 +14,23 @@ import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import java.time.Duration;
 
-/** Takes a broker out of the cluster, or gives that up. */
+@Declaration(
+        arguments = "ID",
+        summary = "decommission a broker, or cancel that",
+        examples = {"gokafka brokers remove node3", "gokafka brokers remove node3 --cancel"},
+        details = """
+                The broker may be up or down. Its replicas are reassigned first, if there are enough other brokers. The
+                broker then stops by itself, and you can delete its data directory. Without `--timeout`, the command
+                waits as long as the [throttled](docs/operations/balancing.md#throttles) reassignments advance.
+
+                If the command is stopped or fails, the broker stays `LEAVING` in `brokers list`, and gets no new
+                replicas. Repeat the command until it succeeds, or run it with `--cancel`. Cancelling reverts the
+                unfinished reassignments, and gives the broker a replica of each partition that has too few. Finished
+                reassignments stay; `topics move` reverts them.
+
+                With `IDLE_AFTER_REMOVAL=true` in the broker's environment, the removed broker's process idles instead
+                of exiting. `/health/live` then answers 200, and all other routes answer 410.
+                """)
 public final class BrokersRemoveCommand extends ClientCommand {
     /** Its replicas are copied to other brokers first. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -7,6 +7,7 @@ import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -19,7 +20,14 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code brokers throttle}: shows or changes how fast brokers copy partitions to new replicas. */
+@Declaration(
+        arguments = "[ID]",
+        summary = "show or change how fast partitions are copied to new replicas",
+        examples = "gokafka brokers throttle --rate 100MiB",
+        details = """
+                Without ID, [the rates](docs/operations/balancing.md#throttles) are for all brokers without their own
+                rates.
+                """)
 public final class BrokersThrottleCommand extends ClientCommand {
     private static final long USUAL_RATE = 32 << 20;
 

@@ -3,6 +3,7 @@ package io.gokafka.cli.command.brokers;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Output;
@@ -11,7 +12,13 @@ import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import java.time.Duration;
 
-/** {@code status}: what the console's overview shows. */
+@Declaration(
+        summary = "show the cluster at a glance, and what needs attention",
+        examples = {"gokafka status", "gokafka status --watch"},
+        details = """
+                The screen has brokers, offline and under-replicated partitions, traffic, disks, reassignments with
+                their remaining time, the five longest queues, lost jobs, and what needs attention.
+                """)
 public final class StatusCommand extends ClientCommand {
     private static final Duration EVERY = Duration.ofSeconds(2);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";

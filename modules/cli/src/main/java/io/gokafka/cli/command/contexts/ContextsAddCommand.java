@@ -5,6 +5,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.HostPort;
 import io.gokafka.cli.command.shared.ChosenCluster;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.context.ContextText;
@@ -19,6 +20,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Saves the addresses and the login of a cluster under a name. Connects to nothing. */
+@Declaration(
+        arguments = "NAME",
+        summary = "save a cluster's addresses and login under a name",
+        examples = "gokafka contexts add prod --bootstrap-server prod1:9092 --command-config prod.properties",
+        details = """
+                `--context NAME` then sends a command to [that cluster](docs/operations/daily-work.md#several-clusters).
+                """)
 public final class ContextsAddCommand implements Command {
     @Parameter(
             names = "--bootstrap-server",

@@ -2,13 +2,17 @@ package io.gokafka.cli.command.contexts;
 
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.context.Contexts;
 import io.gokafka.cli.error.ExitCode;
 import java.io.IOException;
 
-/** Forgets a saved cluster and its login. */
+@Declaration(
+        arguments = "NAME",
+        summary = "forget a saved cluster and its login",
+        examples = "gokafka contexts delete staging")
 public final class ContextsDeleteCommand implements Command {
     @ParametersDelegate
     private final OutputOptions output = new OutputOptions();

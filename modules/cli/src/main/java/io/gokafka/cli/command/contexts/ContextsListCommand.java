@@ -3,6 +3,7 @@ package io.gokafka.cli.command.contexts;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.HostPort;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.context.Contexts;
@@ -13,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Lists the saved clusters, without their secrets. */
+@Declaration(
+        summary = "list the saved clusters",
+        examples = "gokafka contexts list",
+        details = "The list shows each context's addresses, and which context is in use.")
 public final class ContextsListCommand implements Command {
     @ParametersDelegate
     private final OutputOptions output = new OutputOptions();

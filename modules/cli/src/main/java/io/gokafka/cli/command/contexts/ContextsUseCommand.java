@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.context.Contexts;
@@ -12,7 +13,11 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Selects the context of commands that name no cluster. */
+@Declaration(
+        arguments = "[NAME]",
+        summary = "choose the cluster of commands that name no other",
+        examples = {"gokafka contexts use prod", "gokafka contexts use --none"},
+        details = "After `--none`, commands that name no cluster go to `127.0.0.1:9092` again.")
 public final class ContextsUseCommand implements Command {
     @Parameter(names = "--none", order = 1, description = "Instead of NAME: use no context")
     private boolean none;

@@ -3,13 +3,18 @@ package io.gokafka.cli.command.groups;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Changes settings of a group, which need not exist yet. */
+@Declaration(
+        arguments = "NAME",
+        summary = "change a group's settings, such as its retries and dead letters",
+        examples = "gokafka groups alter billing --config share.retry.backoff.ms=1000",
+        details = "The group need not exist yet.")
 public final class GroupsAlterCommand extends ClientCommand {
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final String USUAL_PREFIX = "dlq.";

@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -15,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes a group, or all groups without members whose names have a prefix. */
+@Declaration(
+        arguments = "[NAME]",
+        summary = "delete a group without members, and its offsets",
+        examples = {"gokafka groups delete billing", "gokafka groups delete --prefix console-consumer- --dry-run"})
 public final class GroupsDeleteCommand extends ClientCommand {
     /** Deletions that run at the same time share their syncs. */
     private static final int CONCURRENT_DELETIONS = 32;

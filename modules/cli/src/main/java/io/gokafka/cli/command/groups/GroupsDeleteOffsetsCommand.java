@@ -5,6 +5,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Failure;
 import io.gokafka.cli.args.Values;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -16,7 +17,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Forgets where a group goes on reading a topic. */
+@Declaration(
+        arguments = "NAME",
+        summary = "delete a group's committed offsets for a topic",
+        examples = "gokafka groups delete-offsets billing --topic orders",
+        details = """
+                The command is refused while members consume the topic. A share group must have no members, and forgets
+                whole topics only.
+                """)
 public final class GroupsDeleteOffsetsCommand extends ClientCommand {
     @Parameter(names = "--topic", order = 1, placeholder = "NAME", description = "The topic (required)")
     private @Nullable String topic;

@@ -3,12 +3,26 @@ package io.gokafka.cli.command.groups;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Describes a group: each partition that it has committed or reads, and how far it is. */
+@Declaration(
+        arguments = "NAME",
+        summary = "show a group's members, committed offsets and lag",
+        examples = "gokafka groups describe billing",
+        details = """
+                The command shows the group's type, state, assignor and members, with the instance ids of static
+                members. A table has the committed offset, the end offset, the lag and the assigned member. The table
+                lists all partitions of each topic that the group reads or has committed in. If the consumers assign
+                their partitions themselves, the table lists only the partitions with a commit. Deleted records do not
+                count as lag. A classic group's assignments are shown if its members are Kafka consumers.
+
+                For a share group: its members, its dead-letter topic, and [the
+                figures](docs/guides/queues.md#watch-a-queue) of each partition.
+                """)
 public final class GroupsDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

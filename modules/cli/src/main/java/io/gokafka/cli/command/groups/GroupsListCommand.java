@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -13,7 +14,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Lists the consumer groups and share groups, with their lag. */
+@Declaration(
+        summary = "list the consumer groups and share groups, with their lag",
+        examples = "gokafka groups list",
+        details = """
+                The list has the name, type, state, number of members and
+                [lag](docs/operations/monitoring.md#consumer-lag) of each group. An unknown lag is `-`. In a `consumer`
+                group the broker assigns partitions. In a `classic` group, which only Kafka's clients use, a member
+                assigns them. A `share` group is [a work queue](docs/guides/queues.md).
+                """)
 public final class GroupsListCommand extends ClientCommand {
     private static final Duration FOR_LAG = Duration.ofSeconds(15);
 

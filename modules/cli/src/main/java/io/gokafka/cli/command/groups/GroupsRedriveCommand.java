@@ -2,6 +2,7 @@ package io.gokafka.cli.command.groups;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -16,7 +17,16 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the dead letters of a share group back. */
+@Declaration(
+        arguments = "NAME",
+        summary = "send a share group's dead letters back",
+        examples = {"gokafka groups redrive mailer --dry-run", "gokafka groups redrive mailer"},
+        details = """
+                The command [sends a share group's dead-letter records
+                back](docs/guides/queues.md#send-dead-letters-back), and may be repeated. A topic of which the group has
+                no offsets also needs `--force`. The exit code is 1 when a dead-letter record has only headers, and its
+                original record is deleted.
+                """)
 public final class GroupsRedriveCommand extends ClientCommand {
     @Parameter(
             names = "--to",

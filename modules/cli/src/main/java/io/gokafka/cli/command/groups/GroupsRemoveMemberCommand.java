@@ -3,6 +3,7 @@ package io.gokafka.cli.command.groups;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -10,7 +11,11 @@ import io.gokafka.client.GokafkaClient;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a member out of a group. */
+@Declaration(
+        arguments = "NAME",
+        summary = "remove a member from a group",
+        examples = "gokafka groups remove-member billing --instance billing-2",
+        details = "A running member may join again.")
 public final class GroupsRemoveMemberCommand extends ClientCommand {
     @Parameter(names = "--member", order = 1, placeholder = "ID", description = "The member, by its id")
     private @Nullable String member;

@@ -13,6 +13,7 @@ import io.gokafka.broker.admin.GroupReset;
 import io.gokafka.cli.args.Values;
 import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.PositionFlags;
 import io.gokafka.cli.command.shared.TargetOptions;
@@ -32,7 +33,22 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Changes where a group goes on reading. */
+@Declaration(
+        arguments = "NAME",
+        summary = "reset a group's committed offsets",
+        examples = {
+            "gokafka groups reset billing --topic orders --to -1h --dry-run",
+            "gokafka groups reset reports --topic orders --to end --create"
+        },
+        details = """
+                The group must have no members. As with Kafka's tool, the spelling `groups --reset-offsets` is only a
+                preview, and `groups --reset-offsets --execute` resets.
+
+                - `--shift-by` stops at the ends of each partition. A partition without a commit counts from its start.
+                - `--from-file` and `--from-group` need no topic. In the file, an offset that retention has passed
+                  stands for the start. `--from-group` takes the offsets that the other group reads next.
+                - A share group forgets its acknowledgements and delivery counts in the partitions that are reset.
+                """)
 public final class GroupsResetCommand extends ClientCommand {
     @Parameter(names = "--topic", order = 1, placeholder = "NAME", description = "A topic; may be repeated")
     private List<String> topics = new ArrayList<>();

@@ -2,13 +2,17 @@ package io.gokafka.cli.command.groups;
 
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Shows all settings of a group. */
+@Declaration(
+        arguments = "NAME",
+        summary = "show all settings of a group, and where they come from",
+        examples = "gokafka groups settings billing")
 public final class GroupsSettingsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

@@ -66,7 +66,7 @@ final class LinkOptions {
             names = "--replication-factor",
             order = 8,
             placeholder = "N",
-            description = "Of new copies (default: the brokers' default)")
+            description = "Of new copies (default: the cluster's default-replication-factor)")
     private @Nullable Integer factor;
 
     @Parameter(

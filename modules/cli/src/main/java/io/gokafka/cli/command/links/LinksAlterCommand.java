@@ -8,6 +8,7 @@ import io.gokafka.api.request.SourceContact;
 import io.gokafka.broker.text.TwoReplicas;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
@@ -17,7 +18,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Changes a link; what no flag names stays. */
+@Declaration(
+        arguments = "NAME",
+        summary = "change a link's rate, topics, addresses or credentials",
+        examples = "gokafka links alter old --rate unlimited",
+        details = """
+                The command changes only what its flags name. `--source-config` goes with `--from`, and
+                `--registry-config` goes with `--registry`.
+                """)
 public final class LinksAlterCommand implements Command {
     @Parameter(
             names = "--rate",

@@ -6,12 +6,23 @@ import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.SourceContact;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
-/** Shows what a link would copy. Fails when something stands in the way. */
+@Declaration(
+        summary = "show what a link would copy from another cluster, and what not",
+        examples = "gokafka links check --from kafka1:9092 --topics 'orders*,users'",
+        details = """
+                The command changes nothing, and needs `--from`. The exit code is 1 when something stands in the way.
+
+                `--source-config` has [the TLS and SASL
+                settings](docs/guides/moving-from-kafka.md#the-file-of---source-config) for the source. A gokafka source
+                needs neither `--registry` nor `--registry-config`. With `--overwrite`, the source's ACLs, quotas and
+                settings [replace those that were made here](docs/guides/moving-from-kafka.md#changes-on-both-sides).
+                """)
 public final class LinksCheckCommand implements Command {
     @ParametersDelegate
     private final LinkOptions link = new LinkOptions();

@@ -7,13 +7,21 @@ import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.SourceContact;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.Optional;
 
-/** Creates a link. */
+@Declaration(
+        arguments = "NAME",
+        summary = "copy another cluster's topics here, with the same offsets",
+        examples = "gokafka links create old --from kafka1:9092 --topics 'orders*,users' --rate 100MiB",
+        details = """
+                The copies are read-only mirror topics. [`links check`](#links-check) takes the same flags except
+                `--rate`, and shows what the link would copy.
+                """)
 public final class LinksCreateCommand implements Command {
     @Parameter(
             names = "--rate",

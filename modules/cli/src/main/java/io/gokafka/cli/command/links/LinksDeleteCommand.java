@@ -8,6 +8,7 @@ import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.Confirmation;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
@@ -16,7 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Deletes a link. */
+@Declaration(arguments = "NAME", summary = "delete a link", examples = "gokafka links delete old", details = """
+                Promoted topics stay. `--delete-copies` deletes the mirror topics; without that flag, a link that has
+                mirror topics is not deleted. At a terminal, `--delete-copies` [asks
+                first](docs/operations/daily-work.md#see-what-a-change-deletes), unless `--yes` is given.
+                """)
 public final class LinksDeleteCommand implements Command {
     @Parameter(
             names = "--delete-copies",

@@ -4,6 +4,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.LinkSummary;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
@@ -11,7 +12,7 @@ import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Lists the links. */
+@Declaration(summary = "list the links, with their lags and rates", examples = "gokafka links list")
 public final class LinksListCommand implements Command {
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();

@@ -3,12 +3,13 @@ package io.gokafka.cli.command.links;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
-/** Pauses a link. */
+@Declaration(arguments = "NAME", summary = "stop reading a link's source", examples = "gokafka links pause old")
 public final class LinksPauseCommand implements Command {
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();

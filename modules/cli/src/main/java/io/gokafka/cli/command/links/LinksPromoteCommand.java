@@ -7,6 +7,7 @@ import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
@@ -19,6 +20,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Promotes copies, and waits until they are writable. The cluster completes a promotion also when this command ends first. */
+@Declaration(
+        arguments = "NAME",
+        summary = "make copies writable, once they have caught up",
+        examples = "gokafka links promote old --topics 'orders*'",
+        details = """
+                The command [promotes](docs/guides/moving-from-kafka.md#promotion) the mirror topics that `--topics
+                PATTERNS` names, all or none. With `--force`, the command says what is lost.
+                """)
 public final class LinksPromoteCommand implements Command {
     @Parameter(
             names = "--topics",

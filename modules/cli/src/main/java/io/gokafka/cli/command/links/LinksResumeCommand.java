@@ -5,13 +5,18 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Ends a link's pause, and lets stopped partitions try again. */
+@Declaration(
+        arguments = "NAME",
+        summary = "end a pause, and let stopped partitions try again",
+        examples = "gokafka links resume old",
+        details = "The manual lists [why a partition stops](docs/guides/moving-from-kafka.md#when-a-link-stops).")
 public final class LinksResumeCommand implements Command {
     @Parameter(
             names = "--topics",

@@ -5,6 +5,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
@@ -14,7 +15,10 @@ import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import java.time.Duration;
 
-/** Shows how far a link is. */
+@Declaration(
+        arguments = "NAME",
+        summary = "show a link's topics, lag, rate, time left and problems",
+        examples = "gokafka links status old --watch")
 public final class LinksStatusCommand implements Command {
     private static final Duration EVERY = Duration.ofSeconds(2);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";

@@ -11,6 +11,7 @@ import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.VerifyLink;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
@@ -29,6 +30,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Compares a link's topics and state with their source. Fails unless this cluster has all that the source had when the command began. */
+@Declaration(
+        arguments = "NAME",
+        summary = "compare the offsets and checksums of copies with their source",
+        examples = "gokafka links verify old",
+        details = """
+                The command compares records, groups, queues and schemas with the source. Exit code 0 means that nothing
+                is missing.
+                """)
 public final class LinksVerifyCommand implements Command {
     @Parameter(
             names = "--topics",

@@ -9,6 +9,7 @@ import io.gokafka.cli.command.objects.StoreCheck.Finding;
 import io.gokafka.cli.command.objects.StoreCheck.Result;
 import io.gokafka.cli.command.server.ServerOptions;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
 import io.gokafka.cli.command.shared.OutputOptions;
@@ -26,7 +27,19 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Shows what works in the object store of a broker's configuration. Needs no cluster. */
+@Declaration(
+        arguments = "[URL]",
+        summary = "show what works in an object store; needs no cluster",
+        examples = {
+            "gokafka object-store check s3://backups/shop",
+            "gokafka object-store check --config gokafka.properties --read-only"
+        },
+        details = """
+                The command tries each call that a broker makes of its [object
+                store](docs/operations/object-stores.md#check-a-store), and names each missing permission. The command
+                needs no cluster, and exits with 1 when a check fails. URL takes the place of the setting
+                `object-store`.
+                """)
 public final class ObjectStoreCheckCommand implements Command {
     @Parameter(names = "--config", order = 1, placeholder = "FILE", description = "A broker's configuration file")
     private @Nullable Path config;

@@ -17,6 +17,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.groups.ShareGroups;
+import io.gokafka.cli.command.shared.JobTopics;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.QueueKeys;
@@ -87,6 +88,9 @@ public final class QueueSetup {
         List<DescribeConfig.Entry> before = client.groups().settings(group);
         SequencedSet<String> topics = type.isEmpty() ? new LinkedHashSet<>() : topicsOf(valuesOf(before));
         String topic = TargetOptions.checkedTopic(named.orElse(topics.isEmpty() ? group : topics.getFirst()));
+        if (!topics.contains(topic)) {
+            find(topic).ifPresent(found -> JobTopics.check(topic, found.configs()));
+        }
         if (topics.add(topic) && topics.size() > 1) {
             warnings.add("the queue has these topics now: " + String.join(", ", topics));
         }

@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.record.DeadLetter;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -17,7 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a queue: a topic, a dead-letter topic, and a share group with its settings. A repetition changes only what its flags name. */
+@Declaration(
+        arguments = "NAME",
+        summary = "make a work queue with retries and dead letters",
+        examples = "gokafka queues create mailer --topic mails --attempts 8 --pause 5s",
+        details = """
+                The command may be repeated, also while [the queue's](docs/guides/queues.md#a-first-queue) workers run.
+                A group keeps its position, and the settings that no flag names. By default, the brokers allow 2 to 10
+                attempts.
+                """)
 public final class QueuesCreateCommand extends ClientCommand {
     @Parameter(
             names = "--topic",

@@ -3,13 +3,18 @@ package io.gokafka.cli.command.queues;
 import io.gokafka.cli.command.groups.QueueViews;
 import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 
-/** Shows what has become of the jobs of a share group, in each partition. */
+@Declaration(
+        arguments = "NAME",
+        summary = "show a queue's waiting, retried, dead and lost jobs",
+        examples = "gokafka queues describe mailer",
+        details = "The command shows the figures of each partition, and the dead-letter topic.")
 public final class QueuesDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

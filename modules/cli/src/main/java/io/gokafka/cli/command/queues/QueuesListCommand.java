@@ -6,13 +6,17 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.groups.QueueViews;
 import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the share groups with their figures. */
+@Declaration(summary = "list the work queues with their jobs", examples = "gokafka queues list", details = """
+                The list has all share groups with their topics, workers and
+                [figures](docs/guides/queues.md#watch-a-queue).
+                """)
 public final class QueuesListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

@@ -5,6 +5,7 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.PositionFlags;
 import io.gokafka.cli.command.shared.TargetOptions;
@@ -24,7 +25,43 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads records: of a partition, of all partitions of a topic, or as a member of a group. */
+@Declaration(
+        arguments = "[BOOTSTRAP] TOPIC [PARTITION]",
+        summary = "read records from a topic",
+        examples = {
+            "gokafka consume 127.0.0.1:9092 orders 0",
+            "gokafka consume orders --last 10",
+            "gokafka consume --topic orders --group billing --follow --format '%p %o %k %v'"
+        },
+        details = """
+                A first argument that is an address is the bootstrap server. Without a partition, the command reads all
+                partitions. Without `--follow`, the command stops at the last record that existed at its start.
+
+                - `--group` with a partition uses the group's offsets without joining.
+                - `--from OFFSET` needs one partition. TIME is `2025-06-01T12:00:00Z`, a local time such as `2025-06-01`
+                  or `'2025-06-01 14:00:00.123'`, or relative: `-1h`, `-30m`, `-7d`.
+                - `--until` also leaves out records before a time of `--from`. Timestamps may be out of order, so a
+                  partition ends after 1,000 later records in a row. Not with `--follow` or a group.
+                - `--last` prints the oldest record first, and up to 100,000 records and 128 MiB. With a search, the
+                  flag gives the newest matches. Not with `--from`, `--until` or a group.
+                - With `--queue`, `--from` (default `beginning`, or the group's own `share.auto.offset.reset`) holds for
+                  partitions that the group has not used, if the group has no members. Without `--follow`, [the
+                  worker](docs/guides/queues.md) stops when no record waits or is in flight, or none has come for 10 s.
+                  A release uses up one of the record's deliveries.
+                - `--isolation read_committed` skips aborted [transactions](docs/guides/transactions.md), and stops at
+                  an open one.
+                - `--offsets` replaces the partition and `--from`.
+                - `--search` and [`--filter`](docs/guides/console.md#filters) look at the decoded form with `--decode`.
+                  Not with `--group`.
+                - `--decode` shows each key and value that has a schema id or a schema's GUID [as
+                  JSON](docs/guides/schemas.md#write-and-read-records-as-json).
+
+                A format is a list of `topic`, `partition`, `offset`, `timestamp` (ms), `time`, `key`, `headers`,
+                `value`, shown with tabs between; or a template: `%t` topic, `%p` partition, `%o` offset, `%T`
+                timestamp, `%D` time, `%k` key, `%h` headers, `%v` value, `%%`, `\\t`, `\\n`, `\\r`, `\\0`, `\\\\`. Keys
+                and values are written byte for byte. A line feed follows each record, unless the template ends with
+                one. In JSON, bytes that are not UTF-8 appear in `keyBase64` and `valueBase64`.
+                """)
 public final class ConsumeCommand extends ClientCommand {
     /** Large polls, as each costs a look at the positions; bytes are what bounds them. */
     private static final int POLL_RECORDS = 10_000;

@@ -62,10 +62,21 @@ final class LineOptions {
             description = "With --input json: write each record to the partition that its line names")
     private boolean keepsPartitions;
 
+    @Parameter(
+            names = "--tombstone",
+            order = 5,
+            description =
+                    "Write a null value for --key, which deletes the key in a compacted topic; without --key, each line is such a key")
+    private boolean tombstone;
+
     /** What a line is. */
     enum Input {
         TEXT,
         JSON
+    }
+
+    boolean isTombstone() {
+        return tombstone;
     }
 
     boolean isJson() {
@@ -92,6 +103,17 @@ final class LineOptions {
 
     boolean hasKeys() {
         return keySeparator != null;
+    }
+
+    /** Refuses the other sources of values and of keys beside {@code --tombstone}. */
+    void checkTombstone(boolean hasKey, boolean hasValue) {
+        if (hasValue || hasKeys() || isJson()) {
+            throw CliException.usage(
+                    "--tombstone takes no values; give --key KEY or a key in each line, and leave out VALUE, --key-separator and --input json");
+        }
+        if (hasKey && hasFile()) {
+            throw CliException.usage("--tombstone takes its keys from --key or from --file; leave out one of them");
+        }
     }
 
     /** Refuses what a record that is an argument cannot go with. */

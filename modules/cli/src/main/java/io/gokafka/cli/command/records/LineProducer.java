@@ -127,7 +127,7 @@ final class LineProducer {
 
     private boolean isRecord(RecordLines.Line line) {
         boolean isJson = options.isJson() || (maker.values().hasSchema() && !options.hasKeys());
-        return !isJson || line.value().length > 0;
+        return !(isJson || options.isTombstone()) || line.value().length > 0;
     }
 
     private ProducerRecord record(RecordLines.Line line) {
@@ -139,6 +139,9 @@ final class LineProducer {
     }
 
     private ProducerRecord encoded(RecordLines.Line line) {
+        if (options.isTombstone()) {
+            return maker.make(line.value(), null);
+        }
         if (!options.isJson()) {
             noteOutputOfConsume(line);
             return maker.make(options.hasKeys() ? line.key() : key, line.value());
@@ -190,7 +193,8 @@ final class LineProducer {
                 ? "partition " + target.partition().getAsInt() + " of " + target.topic()
                 : target.topic();
         terminal.err()
-                .println("reading records for " + where + " from standard input, one a line; end with Ctrl-D"
+                .println("reading " + (options.isTombstone() ? "the keys of tombstones" : "records") + " for " + where
+                        + " from standard input, one a line; end with Ctrl-D"
                         + target.doubt().map(doubt -> "\n(" + doubt + ")").orElse(""));
     }
 

@@ -8,6 +8,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -27,7 +28,53 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes records: one that is an argument, or a line each of a file or of standard input. */
+@Declaration(
+        arguments = "[BOOTSTRAP] TOPIC [PARTITION] [VALUE]",
+        summary = "write records to a topic",
+        examples = {
+            "gokafka produce 127.0.0.1:9092 orders 0 \"first message\"",
+            "gokafka produce --topic orders --key-separator : --file orders.txt",
+            "gokafka produce orders '{\"item\": \"tea\"}' --value-schema latest",
+            "gokafka produce offers --key offer-1 --tombstone",
+            "gokafka consume orders --output json | gokafka produce copy --input json"
+        },
+        details = """
+                A first argument that is an address is the bootstrap server, unless `--bootstrap-server` is given. A
+                number after the topic is the partition, unless `--topic` is given: `produce --topic orders 42` writes
+                the value 42. Without VALUE, each line of the file or of standard input is a record. Order is kept
+                within a partition. Files may have any size. Without a partition, [the key's murmur2
+                hash](docs/guides/producing-and-consuming.md#keys-and-partitions) decides. Records without a key fill
+                one batch after the other.
+
+                Lines end with LF or CR LF; the last line needs neither. A byte order mark is dropped, and UTF-16 and
+                UTF-32 become UTF-8. UTF-16 without a mark is recognised if most letters are Latin. An empty line is an
+                empty record, but is skipped at the end of the input and with `--key-separator`. In these cases the
+                command also prints a message; `--raw` turns all of that off:
+
+                - In text with CR and no LF, each CR ends a line.
+                - A JSON array or object over several lines is refused. `jq -c '.[]'` makes a line of each element.
+                - A blank line is skipped when the first line is a JSON object or array.
+                - A line of spaces in other text is a record.
+                - Bytes that are not UTF-8 are written unchanged.
+
+                After a failure, the command prints how many records were acknowledged and, if known, the line to resume
+                from. A `--file` of up to 64 MiB is checked before anything is written.
+
+                `--input json` keeps keys, headers, timestamps, tombstones (`"value":null`) and binary data
+                (`keyBase64`, `valueBase64`). Only the value is required. `topic` and `offset` are ignored, and an
+                unknown field is an error. Retention counts from the records' timestamps; `jq -c 'del(.timestamp)'`
+                gives old records the present time. A timestamp is in milliseconds since 1970, and one that looks like
+                seconds gets a warning.
+
+                `--deliver-at` takes a time with a zone, and `--deliver-in` counts by this machine's clock. Both flags
+                need keys and an existing [schedule topic](docs/guides/scheduled-records.md), and override the header
+                `deliver-at` of a JSON line. A tombstone cannot be scheduled. `--value-schema` and `--key-schema` [turn
+                JSON into the schema's format](docs/guides/schemas.md#write-and-read-records-as-json).
+
+                For one record, the output is its position: `orders-0@17`, or
+                `{"topic","partition","offset","timestamp"}`. For many records, it is a summary, or
+                `{"topic","records","bytes","seconds"}`.
+                """)
 public final class ProduceCommand extends ClientCommand {
     @ParametersDelegate
     private final TargetOptions targetOptions = new TargetOptions();
@@ -68,19 +115,23 @@ public final class ProduceCommand extends ClientCommand {
                     new PartEncoder(schemas.key(target.topic()), client::schemas, client::codec),
                     new PartEncoder(schemas.value(target.topic()), client::schemas, client::codec));
             checkTogether(value, target);
-            if (value == null) {
+            if (readsLines(value)) {
                 lineOptions.check();
                 checkSource(invocation.terminal(), target);
             }
             maker.keys().prepare();
             maker.values().prepare();
-            if (value == null) {
+            if (readsLines(value)) {
                 produceLines(client, maker, invocation);
             } else {
                 produceOne(client, record(maker, value), invocation);
             }
         }
         return ExitCode.OK;
+    }
+
+    private boolean readsLines(@Nullable String value) {
+        return value == null && !(lineOptions.isTombstone() && key != null);
     }
 
     private void produceLines(LateClient client, RecordMaker maker, Invocation invocation) throws IOException {
@@ -100,9 +151,9 @@ public final class ProduceCommand extends ClientCommand {
         }
     }
 
-    private ProducerRecord record(RecordMaker maker, String value) {
+    private ProducerRecord record(RecordMaker maker, @Nullable String value) {
         try {
-            return maker.make(keyBytes(), value.getBytes(StandardCharsets.UTF_8));
+            return maker.make(keyBytes(), value == null ? null : value.getBytes(StandardCharsets.UTF_8));
         } catch (PartEncoder.Misfit e) {
             throw CliException.failed(String.valueOf(e.getMessage()), e);
         }
@@ -155,7 +206,11 @@ public final class ProduceCommand extends ClientCommand {
     }
 
     private void checkTogether(@Nullable String value, TargetOptions.Target target) {
-        if (value != null) {
+        if (lineOptions.isTombstone()) {
+            lineOptions.checkTombstone(key != null, value != null);
+            schedule.checkTombstone();
+        }
+        if (!readsLines(value)) {
             lineOptions.checkUnused();
         }
         if (key != null && lineOptions.hasKeys()) {
@@ -164,7 +219,7 @@ public final class ProduceCommand extends ClientCommand {
         if (key != null && lineOptions.isJson()) {
             throw CliException.usage("--key and --input json exclude each other; leave out one of them");
         }
-        boolean hasKeys = key != null || lineOptions.hasKeys() || lineOptions.isJson();
+        boolean hasKeys = key != null || lineOptions.hasKeys() || lineOptions.isJson() || lineOptions.isTombstone();
         schedule.checkKeys(hasKeys);
         if (schemas.hasKeySchema() && !hasKeys) {
             throw CliException.usage("--key-schema needs keys; add --key, --key-separator or --input json");

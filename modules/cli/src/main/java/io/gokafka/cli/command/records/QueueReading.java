@@ -5,6 +5,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.JobTopics;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.StartPosition;
@@ -71,6 +72,7 @@ final class QueueReading {
     private void prepare(Optional<StartPosition> start) {
         String group = options.group();
         Metadata.Topic described = client.topics().describe(topic);
+        JobTopics.check(topic, described.configs());
         if (ShareGroups.typeOf(client, group)
                 .filter(type -> type != GroupType.SHARE)
                 .isPresent()) {

@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.records;
 
 import io.gokafka.api.record.Header;
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.schema.PartEncoder;
@@ -37,16 +38,20 @@ record RecordMaker(TargetOptions.Target target, Supplier<List<Header>> headers, 
      * The record of a JSON line. The common headers follow the line's own.
      *
      * @param keepsPartition whether the line's partition is used, if it names one
+     * @throws IllegalArgumentException for a tombstone that would get a due time; an earlier broker would drop it
      */
     ProducerRecord make(JsonRecord line, boolean keepsPartition) {
+        List<Header> common = headers.get();
+        if (line.value() == null
+                && common.stream().anyMatch(header -> header.key().equals(ScheduledRecords.DELIVER_AT))) {
+            throw new IllegalArgumentException(ScheduleOptions.NO_TOMBSTONE);
+        }
         return new ProducerRecord(
                 target.topic(),
                 keepsPartition ? line.partition() : target.partition(),
                 keys.encode(line.key(), line.keySchema()),
                 values.encode(line.value(), line.valueSchema()),
-                Stream.concat(
-                                line.headers().stream().filter(header -> !isReplaced(header, line)),
-                                headers.get().stream())
+                Stream.concat(line.headers().stream().filter(header -> !isReplaced(header, line)), common.stream())
                         .toList(),
                 line.timestamp());
     }

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The flags of {@code produce} that give records a due time. */
 final class ScheduleOptions {
+    static final String NO_TOMBSTONE =
+            "a tombstone cannot be scheduled, because a null value cancels the key's schedule at once;"
+                    + " leave out the time to cancel, or schedule a value that marks the deletion";
+
     @Parameter(
             names = "--deliver-at",
             order = 30,
@@ -46,6 +50,12 @@ final class ScheduleOptions {
         }
         List<Header> all = time == null ? others : withTime(others, Instant.ofEpochMilli(Values.dueTime(flag(), time)));
         return () -> all;
+    }
+
+    void checkTombstone() {
+        if (isUsed()) {
+            throw CliException.usage(NO_TOMBSTONE);
+        }
     }
 
     void checkKeys(boolean hasKeys) {

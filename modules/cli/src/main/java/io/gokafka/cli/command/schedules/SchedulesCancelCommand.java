@@ -1,62 +1,164 @@
 package io.gokafka.cli.command.schedules;
 
+import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.CancelSchedule.Outcome;
+import io.gokafka.broker.admin.ClusterAccess;
+import io.gokafka.cli.args.Plain;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Confirmation;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
+import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.io.BrokenPipeException;
+import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
-import java.util.EnumSet;
+import io.gokafka.client.Schedules;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Cancels scheduled records. Succeeds only when a record of each key was cancelled. */
+@Declaration(
+        arguments = "TOPIC [KEY...]",
+        summary = "cancel scheduled records by their keys, by a prefix or by their due times",
+        examples = {
+            "gokafka schedules cancel mails.later order-17",
+            "gokafka schedules cancel mails.later --prefix campaign-7/ --dry-run",
+            "gokafka schedules cancel mails.later --from 2027-03-01T00:00:00Z --until 2027-03-02T00:00:00Z"
+        },
+        details = """
+                `--prefix`, `--from` and `--until` may be combined. These flags and `--all` choose among the [waiting
+                records](docs/guides/scheduled-records.md#cancel-many-records), and their JSON is always an array. At a
+                terminal, the command then asks first, unless `--yes` is given.
+
+                The exit code is 0 only when each outcome is `cancelled` or `would_cancel`, or when the flags match no
+                record. JSON has these outcomes:
+
+                - `cancelled`: the record waited, and will not be delivered.
+                - `would_cancel`: the record waits, and `--dry-run` has left it.
+                - `not_waiting`: the record was delivered, cancelled before, or never scheduled.
+                - `uncertain`: no record waits now, but a delivery may have come first.
+                """)
 public final class SchedulesCancelCommand extends ClientCommand {
     @ParametersDelegate
     private final KeyOptions keyOptions = new KeyOptions();
 
+    @ParametersDelegate
+    private final SelectionOptions selectionOptions = new SelectionOptions();
+
+    @Parameter(names = "--dry-run", order = 5, description = "Only list the records that would be cancelled")
+    private boolean dryRun;
+
+    @ParametersDelegate
+    private final Confirmation confirmation = new Confirmation(connection, output);
+
+    private long shown;
+    private long succeeded;
+
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {
         String topic = TargetOptions.checkedTopic(invocation.plain().required("TOPIC"));
-        Set<String> typed = new LinkedHashSet<>();
-        do {
-            typed.add(invocation.plain().required("KEY"));
-        } while (invocation.plain().left() > 0);
-        List<byte[]> keys = typed.stream().map(keyOptions::bytes).toList();
-        Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
-        try (GokafkaClient client = connection.connect(invocation)) {
-            output.each(invocation.out(), keys, key -> {
-                Outcome outcome = client.schedules().cancel(topic, key);
-                outcomes.add(outcome);
-                show(invocation, key, outcome);
-            });
+        Optional<Selection> selection = selectionOptions.selection(keyOptions);
+        List<byte[]> keys = keys(invocation.plain());
+        if (keys.isEmpty() == selection.isEmpty()) {
+            throw CliException.usage((keys.isEmpty() ? "KEY is missing" : "keys and these flags exclude each other")
+                    + "; either name keys, or choose records by --prefix, --from, --until or --all");
         }
-        return outcomes.equals(Set.of(Outcome.CANCELLED)) ? ExitCode.OK : ExitCode.FAILED;
+        try (GokafkaClient client = connection.connect(invocation)) {
+            if (selection.isPresent()) {
+                confirm(invocation, client, topic, selection.get());
+                cancelSelected(invocation, client.schedules(), topic, selection.get());
+            } else {
+                output.each(
+                        invocation.out(), keys, key -> show(invocation, cancelNamed(client.schedules(), topic, key)));
+            }
+        }
+        return succeeded == shown ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private void show(Invocation invocation, byte[] key, Outcome outcome) {
-        String name = ScheduleViews.key(key);
-        String text = switch (outcome) {
-            case CANCELLED -> "cancelled " + name;
-            case NOT_WAITING ->
-                "nothing was cancelled for " + name
-                        + ": the record was delivered, cancelled before, or never scheduled";
-            case UNCERTAIN ->
-                "no record waits for " + name
-                        + " now, but the record may have been delivered first; look in the target topic";
-        };
-        if (outcome == Outcome.CANCELLED || output.isJson()) {
-            output.showLine(
-                    invocation.out(),
-                    text,
-                    json -> ScheduleViews.key(json.object(), key)
-                            .field("outcome", outcome.name().toLowerCase(Locale.ROOT))
-                            .endObject());
-        } else {
-            invocation.err().println("gokafka: " + text);
+    private List<byte[]> keys(Plain plain) {
+        Set<String> typed = new LinkedHashSet<>();
+        while (plain.left() > 0) {
+            typed.add(plain.required("KEY"));
         }
+        return typed.stream().map(keyOptions::bytes).toList();
+    }
+
+    private Cancellation cancelNamed(Schedules schedules, String topic, byte[] key) {
+        return dryRun && schedules.find(topic, key).isEmpty()
+                ? new Cancellation(key, Outcome.NOT_WAITING, true)
+                : cancel(schedules, topic, key);
+    }
+
+    private Cancellation cancel(Schedules schedules, String topic, byte[] key) {
+        return new Cancellation(key, dryRun ? Outcome.CANCELLED : schedules.cancel(topic, key), dryRun);
+    }
+
+    private void confirm(Invocation invocation, GokafkaClient client, String topic, Selection selection) {
+        if (!dryRun) {
+            confirmation.ask(
+                    invocation,
+                    client,
+                    List.of(topic),
+                    () -> amount(
+                            selection
+                                    .pages(client.schedules(), topic)
+                                    .mapToLong(List::size)
+                                    .sum(),
+                            topic));
+        }
+    }
+
+    private void cancelSelected(Invocation invocation, Schedules schedules, String topic, Selection selection) {
+        Stream<List<byte[]>> pages = selection.pages(schedules, topic);
+        try {
+            pages.forEach(keys -> showPage(invocation, ClusterAccess.each(keys, key -> cancel(schedules, topic, key))));
+        } catch (RuntimeException e) {
+            throw dryRun ? e : unfinished(invocation, topic, e);
+        }
+        if (output.isJson()) {
+            invocation.out().line(shown == 0 ? "[]" : "]");
+        } else {
+            invocation
+                    .out()
+                    .line((dryRun ? "nothing was changed: would cancel " : "cancelled ") + amount(succeeded, topic));
+        }
+    }
+
+    /** A closed output usually ends a command with success. Here, records would then wait unnoticed. */
+    private RuntimeException unfinished(Invocation invocation, String topic, RuntimeException cause) {
+        invocation
+                .err()
+                .println("gokafka: cancelled at least " + amount(succeeded, topic)
+                        + ", and others may still wait; run the command again");
+        return cause instanceof BrokenPipeException ? CliException.failed("the output was closed", cause) : cause;
+    }
+
+    private void showPage(Invocation invocation, List<Cancellation> page) {
+        for (Cancellation cancellation : page) {
+            if (output.isJson()) {
+                invocation.out().text(shown == 0 ? "[" : ",");
+            }
+            show(invocation, cancellation);
+        }
+        invocation.out().flush();
+    }
+
+    private void show(Invocation invocation, Cancellation cancellation) {
+        shown++;
+        succeeded += cancellation.hasSucceeded() ? 1 : 0;
+        if (cancellation.hasSucceeded() || output.isJson()) {
+            output.showLine(invocation.out(), cancellation.text(), cancellation::json);
+        } else {
+            invocation.err().println("gokafka: " + cancellation.text());
+        }
+    }
+
+    private static String amount(long records, String topic) {
+        return Amounts.plural(records, "scheduled record") + " of topic " + topic;
     }
 }

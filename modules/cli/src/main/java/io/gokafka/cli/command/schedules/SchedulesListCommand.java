@@ -8,6 +8,7 @@ import io.gokafka.api.request.SchedulePage;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.args.Values;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -19,7 +20,22 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the schedule topics, or the records that wait in one topic. */
+@Declaration(
+        arguments = "[TOPIC]",
+        summary = "list the schedule topics, or the records that wait in one",
+        examples = {
+            "gokafka schedules list",
+            "gokafka schedules list mails.later --from 2027-03-01T09:00:00Z --limit 20"
+        },
+        details = """
+                Without a topic, the list has each [schedule topic](docs/guides/scheduled-records.md) with its target,
+                count of waiting records, next due time, lateness and problem. The exit code is 1 when a topic's leaders
+                do not answer.
+
+                With a topic, the list has the waiting records by due time, and why each partition has last refused a
+                record within ten minutes. `--limit` may be 0. A key that is no printable text is shown as Base64; in
+                JSON as `keyBase64`.
+                """)
 public final class SchedulesListCommand extends ClientCommand {
     private static final int DEFAULT_LIMIT = 100;
 

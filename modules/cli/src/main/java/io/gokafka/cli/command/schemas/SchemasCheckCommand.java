@@ -7,6 +7,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -17,7 +18,15 @@ import java.io.IOException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Shows whether a subject would accept the schema of a file. Fails when the subject would not. */
+@Declaration(
+        arguments = "SUBJECT FILE",
+        summary = "show whether a subject would accept a schema, and why not",
+        examples = "gokafka schemas check orders-value order.avsc",
+        details = """
+                The command changes nothing. The exit code is 0 when the schema would be accepted, 1 when it is
+                incompatible or invalid, 2 for a wrong command line or a missing file, and 3 when the cluster does not
+                answer.
+                """)
 public final class SchemasCheckCommand extends ClientCommand {
     @ParametersDelegate
     private final SchemaFileOptions file = new SchemaFileOptions();

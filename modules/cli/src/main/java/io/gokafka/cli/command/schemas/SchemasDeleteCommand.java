@@ -2,13 +2,18 @@ package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes a subject, or one version. */
+@Declaration(
+        arguments = "SUBJECT",
+        summary = "delete a subject, or one of its versions",
+        examples = "gokafka schemas delete orders-value --version 2",
+        details = "Without `--permanent`, the deletion is soft.")
 public final class SchemasDeleteCommand extends ClientCommand {
     @Parameter(names = "--version", order = 1, placeholder = "N", description = "Delete only this version")
     private @Nullable Integer version;

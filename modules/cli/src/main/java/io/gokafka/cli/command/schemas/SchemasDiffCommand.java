@@ -11,6 +11,7 @@ import io.gokafka.api.schema.Incompatibility;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -26,7 +27,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the lines in which two schemas differ, and which of the schemas reads the other's records. */
+@Declaration(
+        arguments = "SCHEMA [SCHEMA]",
+        summary = "show the differences between two schemas",
+        examples = {
+            "gokafka schemas diff orders-value",
+            "gokafka schemas diff orders-value@1 orders-value@3",
+            "gokafka schemas diff orders-value --file order.avsc"
+        },
+        details = """
+                SCHEMA is `SUBJECT[@VERSION]` or `id:N`. The command shows the changed lines, and which schema reads the
+                records of the other. One version alone is compared with the version before it. `--type` and
+                `--reference` describe the schema of `--file`.
+                """)
 public final class SchemasDiffCommand extends ClientCommand {
     @Parameter(
             names = "--file",

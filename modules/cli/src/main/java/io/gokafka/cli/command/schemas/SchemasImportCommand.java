@@ -6,6 +6,7 @@ import io.gokafka.broker.registry.RegistryException;
 import io.gokafka.broker.registry.RegistryHttp;
 import io.gokafka.broker.registry.RegistryReader;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -24,7 +25,15 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Copies another schema registry. Fails when something could not be copied. */
+@Declaration(
+        summary = "copy another schema registry, with its ids and versions",
+        examples = "gokafka schemas import --from https://registry.example.com --source-config registry.properties",
+        details = """
+                The command [copies all subjects](docs/guides/schemas.md#import-another-registry) with their ids, GUIDs,
+                metadata, versions and compatibility levels, also softly deleted versions. Run the command again to copy
+                what is new, or after an interruption. Nothing here is overwritten: an id with another meaning here is
+                reported. The exit code is 1 when something could not be copied.
+                """)
 public final class SchemasImportCommand extends ClientCommand {
     private static final int MOST_SHOWN = 50;
     private static final RegistryHttp.Flags FLAGS = new RegistryHttp.Flags("--from", "--source-config");

@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -15,7 +16,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the subjects, or the versions of one subject. */
+@Declaration(
+        arguments = "[SUBJECT]",
+        summary = "list the subjects of the schema registry, or their versions",
+        examples = {"gokafka schemas list", "gokafka schemas list orders-value"})
 public final class SchemasListCommand extends ClientCommand {
     @Parameter(names = "--prefix", order = 1, placeholder = "TEXT", description = "Only subjects that begin with this")
     private String prefix = "";

@@ -6,12 +6,20 @@ import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
 
-/** Adds the schema of a file to a subject. */
+@Declaration(
+        arguments = "SUBJECT FILE",
+        summary = "add a schema to a subject",
+        examples = {
+            "gokafka schemas register orders-value order.avsc",
+            "gokafka schemas register orders-value order.proto --reference money.proto=money@1"
+        },
+        details = "FILE is `-` for standard input. A schema that the subject has already changes nothing.")
 public final class SchemasRegisterCommand extends ClientCommand {
     @ParametersDelegate
     private final SchemaFileOptions file = new SchemaFileOptions();

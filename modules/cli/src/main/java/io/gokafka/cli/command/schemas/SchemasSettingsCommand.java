@@ -7,6 +7,7 @@ import io.gokafka.api.request.DescribeSchemaSettings;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -17,7 +18,14 @@ import io.gokafka.client.Schemas;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Shows or changes the settings of a subject, or of the whole registry. */
+@Declaration(
+        arguments = "[SUBJECT]",
+        summary = "show or change the compatibility level and the mode",
+        examples = {"gokafka schemas settings", "gokafka schemas settings orders-value --compatibility full"},
+        details = """
+                Without SUBJECT, the mode and [the compatibility level](docs/guides/schemas.md#change-a-schema) are
+                those of the whole registry.
+                """)
 public final class SchemasSettingsCommand extends ClientCommand {
     /** A flag's value, as a plain switch could not turn the setting off. */
     enum Truth {

@@ -6,6 +6,7 @@ import io.gokafka.api.request.DescribeSchemaVersion;
 import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -19,7 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Shows a schema, with its versions and references. */
+@Declaration(
+        arguments = "SCHEMA",
+        summary = "show a schema, named as SUBJECT[@VERSION] or id:N",
+        examples = {"gokafka schemas show orders-value", "gokafka schemas show id:7 --text-only"},
+        details = "The command shows a schema with its id, its GUID, its references and its metadata.")
 public final class SchemasShowCommand extends ClientCommand {
     @Parameter(names = "--text-only", order = 1, description = "Print only the schema's text, as for a file")
     private boolean textOnly;

@@ -9,13 +9,13 @@ import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 /** {@code acls allow} and {@code acls deny}. */
-public final class AclsAddCommand extends ClientCommand {
+abstract class AclsAddCommand extends ClientCommand {
     private final boolean allows;
 
     @ParametersDelegate
     private final AclOptions options = new AclOptions();
 
-    public AclsAddCommand(boolean allows) {
+    AclsAddCommand(boolean allows) {
         this.allows = allows;
     }
 

@@ -5,6 +5,7 @@ import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -15,7 +16,11 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/** {@code acls check}: the broker's own verdict. The exit code is 1 when anything is denied. */
+@Declaration(
+        arguments = "USER",
+        summary = "show whether a user may do something, and why",
+        examples = "gokafka acls check billing --topic orders --read",
+        details = "The command names the deciding or missing ACL. The exit code is 1 if the operation is denied.")
 public final class AclsCheckCommand extends ClientCommand {
     @ParametersDelegate
     private final AclOptions options = new AclOptions();

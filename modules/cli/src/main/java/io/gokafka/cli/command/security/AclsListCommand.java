@@ -5,6 +5,7 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
@@ -13,7 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code acls list}. */
+@Declaration(
+        arguments = "[USER]",
+        summary = "list the ACLs",
+        examples = {"gokafka acls list billing", "gokafka acls list --topic orders"})
 public final class AclsListCommand extends ClientCommand {
     @Parameter(
             names = "--topic",

@@ -5,13 +5,17 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** {@code acls remove}: takes back what {@code acls allow} or {@code acls deny} added with the same flags. */
+@Declaration(
+        arguments = "USER",
+        summary = "remove ACLs of a user",
+        examples = {"gokafka acls remove billing --topic 'orders*' --read", "gokafka acls remove billing --everything"})
 public final class AclsRemoveCommand extends ClientCommand {
     @Parameter(names = "--deny", order = 30, description = "Remove deny ACLs instead of allow ACLs")
     private boolean deny;

@@ -5,6 +5,7 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
@@ -19,7 +20,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** {@code quotas list}. */
+@Declaration(
+        summary = "list the quotas",
+        examples = "gokafka quotas list",
+        details = "The list also has the quotas that only `kafka-configs.sh` sets.")
 public final class QuotasListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

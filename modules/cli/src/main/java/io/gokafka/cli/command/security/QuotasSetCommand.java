@@ -6,6 +6,7 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -18,7 +19,12 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** {@code quotas set}. */
+@Declaration(
+        summary = "limit the bytes and requests of a user or a client id",
+        examples = {
+            "gokafka quotas set --user billing --produce 10MiB --consume 20MiB",
+            "gokafka quotas set --user billing --produce none"
+        })
 public final class QuotasSetCommand extends ClientCommand {
     @Parameter(
             names = "--user",

@@ -2,6 +2,7 @@ package io.gokafka.cli.command.security;
 
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -9,7 +10,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code secure certificate}: a key and a certificate that a user logs in with. */
+@Declaration(
+        arguments = "USER",
+        summary = "make a certificate that a user logs in with",
+        examples = "gokafka secure certificate billing --days 90",
+        details = "The command also writes the properties for the user's clients.")
 public final class SecureCertificateCommand implements Command {
     @ParametersDelegate
     private final SecureOptions options = new SecureOptions();

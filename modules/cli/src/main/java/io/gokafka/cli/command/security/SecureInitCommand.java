@@ -3,6 +3,7 @@ package io.gokafka.cli.command.security;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Output;
@@ -12,7 +13,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code secure init}: everything that a secured cluster needs, before its first start. */
+@Declaration(
+        summary = "make a CA, certificates, an admin user, and configurations that use them",
+        examples = "gokafka secure init --hosts node1.example.org,node2.example.org,node3.example.org",
+        details = """
+                The command creates a CA, the brokers' certificate, the user `admin`, and configurations for brokers and
+                clients.
+                """)
 public final class SecureInitCommand implements Command {
     @Parameter(
             names = "--hosts",

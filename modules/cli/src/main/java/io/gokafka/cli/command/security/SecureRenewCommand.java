@@ -3,6 +3,7 @@ package io.gokafka.cli.command.security;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.secure.HostNames;
@@ -13,7 +14,9 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code secure renew}: a new key and certificate for the brokers, by the same authority. */
+@Declaration(
+        summary = "make a new certificate for the brokers",
+        examples = "gokafka secure renew --hosts node4.example.org")
 public final class SecureRenewCommand implements Command {
     @Parameter(
             names = "--hosts",

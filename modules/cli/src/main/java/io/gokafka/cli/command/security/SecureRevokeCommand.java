@@ -2,6 +2,7 @@ package io.gokafka.cli.command.security;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -18,7 +19,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code secure revoke}: ends the certificates of a user, or one certificate. */
+@Declaration(
+        arguments = "[USER]",
+        summary = "revoke the certificates of a user, or one certificate",
+        examples = {"gokafka secure revoke billing", "gokafka secure revoke --file billing.pem"},
+        details = """
+                With USER, the command revokes all certificates that `secure certificate` has made for the user. `--file
+                FILE` or `--serial HEX` revokes one certificate instead. The command writes `revoked.pem` in `--out
+                FOLDER`. [Copy that file to each broker](docs/operations/security.md#revoke-a-certificate).
+                """)
 public final class SecureRevokeCommand implements Command {
     @Parameter(names = "--file", order = 1, placeholder = "FILE", description = "Revoke the certificate in this file")
     private @Nullable Path file;

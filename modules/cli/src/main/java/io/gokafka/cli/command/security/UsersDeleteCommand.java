@@ -1,11 +1,20 @@
 package io.gokafka.cli.command.security;
 
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
-/** {@code users delete}. */
+@Declaration(
+        arguments = "USER",
+        summary = "delete a user, which ends its sessions",
+        examples = "gokafka users delete billing",
+        details = """
+                The command ends the user's sessions, and removes the permissions of [its
+                certificates](docs/operations/security.md#revoke-a-certificate). The user's ACLs stay. A user without a
+                password can be deleted if an ACL names that user.
+                """)
 public final class UsersDeleteCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

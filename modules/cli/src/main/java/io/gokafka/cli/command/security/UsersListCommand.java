@@ -3,6 +3,7 @@ package io.gokafka.cli.command.security;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -10,7 +11,7 @@ import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** {@code users list}. */
+@Declaration(summary = "list the users that have a password", examples = "gokafka users list")
 public final class UsersListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

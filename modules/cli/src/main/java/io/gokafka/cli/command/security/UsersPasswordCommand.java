@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -17,8 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** {@code users create} and {@code users password}. */
-public final class UsersPasswordCommand extends ClientCommand {
+@Declaration(
+        arguments = "USER",
+        summary = "change a user's password, which ends its sessions",
+        examples = "gokafka users password billing --password-file secrets/billing",
+        details = "The sessions stay when the password is the same as before.")
+public sealed class UsersPasswordCommand extends ClientCommand permits UsersCreateCommand {
     private static final int MAX_BYTES = 1024;
 
     private final boolean creates;
@@ -30,7 +35,11 @@ public final class UsersPasswordCommand extends ClientCommand {
             description = "Has the password as its first line; - is standard input, which is the default")
     private String file = "-";
 
-    public UsersPasswordCommand(boolean creates) {
+    public UsersPasswordCommand() {
+        this(false);
+    }
+
+    UsersPasswordCommand(boolean creates) {
         this.creates = creates;
     }
 

@@ -13,6 +13,7 @@ import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.cli.command.apply.ApplyCommand;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
 import io.gokafka.cli.error.CliException;
@@ -35,7 +36,23 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts brokers on this machine that are one cluster, and again the same cluster when their data is there. */
+@Declaration(
+        summary = "start several brokers on this machine, as one cluster",
+        examples = {"gokafka cluster", "gokafka cluster --brokers 1 --data-dir ./demo --apply topics.yaml"},
+        details = """
+                Each broker runs in its own process. `node1` gets the ports 9092 (gRPC), 29092 (Kafka), 19092 (Raft) and
+                8080 (HTTP), and each further broker gets the next ports. With existing data, the same cluster starts
+                again, also on other ports. Each output line begins with the broker's name. `cluster` waits for a slow
+                broker as long as its process lives. If one broker stops, the others continue. Ctrl-C stops all.
+                `cluster` does not read `/etc/gokafka/gokafka.properties`.
+
+                The data directory also holds `backups`, unless `object-store` is set. The default port of [the schema
+                registry](docs/guides/schemas.md) moves along with `--http-port`; free ports are taken if those are in
+                use.
+
+                `--apply` runs [`apply`](#apply) once the cluster is ready. A failure stops the cluster. The login is
+                that of `GOKAFKA_COMMAND_CONFIG`, or of `client.properties` beside `--config`.
+                """)
 public final class ClusterCommand implements Command {
     private static final int MOST = 9;
     private static final int HTTP_PORT = 8080;

@@ -3,12 +3,21 @@ package io.gokafka.cli.command.server;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.local.BrokerProcess;
 
-/** Starts a broker that joins a cluster. */
+@Declaration(
+        arguments = "ADDRESS",
+        summary = "start a broker, and join the cluster at an address",
+        examples = "gokafka join 127.0.0.1:9092 --id node3 --grpc-addr 127.0.0.1:9094 --kafka-addr 127.0.0.1:29094 "
+                + "--raft-addr 127.0.0.1:19094 --http-addr 127.0.0.1:8082",
+        details = """
+                The command is the same as [`server --join-addr ADDRESS`](#server). Any member's gRPC or HTTP address
+                will do, and `--join-addr` names further members. A broker that is a member already needs no join.
+                """)
 public final class JoinCommand implements Command {
     @ParametersDelegate
     private final ServerOptions options = new ServerOptions();

@@ -27,7 +27,11 @@ public final class ServerOptions {
             description = "The broker's name, unique in its cluster")
     private @Nullable String id;
 
-    @Parameter(names = "--grpc-addr", order = 2, placeholder = "HOST:PORT", description = "Where clients connect")
+    @Parameter(
+            names = "--grpc-addr",
+            order = 2,
+            placeholder = "HOST:PORT",
+            description = "Where these commands and gRPC clients connect")
     private @Nullable String grpcAddr;
 
     @Parameter(
@@ -47,7 +51,11 @@ public final class ServerOptions {
             description = "Where the console, /metrics, /health/live, /health/ready and /cluster answer")
     private @Nullable String httpAddr;
 
-    @Parameter(names = "--data-dir", order = 6, placeholder = "FOLDER", description = "Where logs and votes are kept")
+    @Parameter(
+            names = "--data-dir",
+            order = 6,
+            placeholder = "FOLDER",
+            description = "Where logs, votes and snapshots are kept")
     private @Nullable String dataDir;
 
     @Parameter(

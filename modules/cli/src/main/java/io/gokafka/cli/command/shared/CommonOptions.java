@@ -1,9 +1,10 @@
 package io.gokafka.cli.command.shared;
 
 import com.beust.jcommander.Parameter;
+import io.gokafka.cli.args.CommonFlags;
 
 /** Flags of every command. */
-public final class CommonOptions {
+public final class CommonOptions implements CommonFlags {
     @Parameter(names = "--debug", order = 100, description = "Show stack traces of failures; also GOKAFKA_DEBUG=1")
     private boolean debug;
 

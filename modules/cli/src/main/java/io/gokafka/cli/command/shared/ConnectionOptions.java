@@ -2,6 +2,7 @@ package io.gokafka.cli.command.shared;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.HostPort;
+import io.gokafka.cli.args.CommonFlags;
 import io.gokafka.cli.contact.Contact;
 import io.gokafka.cli.contact.Search;
 import io.gokafka.cli.context.Contexts;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Which cluster, and how long to try. */
-public final class ConnectionOptions {
+public final class ConnectionOptions implements CommonFlags {
     /** The environment's word for which cluster. */
     public static final String VARIABLE = "GOKAFKA_BOOTSTRAP_SERVER";
 

@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.shared;
 
 import com.beust.jcommander.Parameter;
+import io.gokafka.cli.args.CommonFlags;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -10,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** For whom output is written. */
-public final class OutputOptions {
+public final class OutputOptions implements CommonFlags {
     /** For whom. */
     enum Form {
         TEXT,

@@ -12,6 +12,7 @@ import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.broker.offline.StoredLevel;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
@@ -24,13 +25,24 @@ import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a stopped broker's data to another storage plugin, or to the format of the cluster's feature level. */
+@Declaration(
+        arguments = "DIR",
+        summary = "convert a stopped broker's data to another storage plugin",
+        examples = "gokafka storage convert --from file --to rocksdb ./data/node1",
+        details = """
+                DIR is the broker's `data-dir`, and `--to` is required. The command [converts the data to another
+                storage plugin](docs/operations/plugins.md#change-the-storage-plugin), or [to the current format after
+                an upgrade](docs/operations/upgrading.md#a-database-of-whole-logs). You may interrupt or kill the
+                command; it resumes when you run it again. Until the conversion is done, the broker's data is the old
+                data. Everything is read back and compared. The old data stays beside the new data until
+                `--delete-source`.
+                """)
 public final class StorageConvertCommand implements Command {
     @Parameter(
             names = "--from",
             order = 1,
             placeholder = "NAME",
-            description = "The storage plugin that wrote the data, to be sure; the directory knows it")
+            description = "The storage plugin that wrote the data (default: the plugin that the directory names)")
     private @Nullable String from;
 
     @Parameter(names = "--to", order = 2, placeholder = "NAME", description = "The storage plugin that the data is for")

@@ -17,6 +17,7 @@ import io.gokafka.api.storage.StoredSegment;
 import io.gokafka.broker.offline.LogName;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
@@ -25,7 +26,23 @@ import io.gokafka.cli.text.RecordTemplate;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the batches of one log of a stopped broker. */
+@Declaration(
+        arguments = "DIR",
+        summary = "show the batches of one log of a stopped broker",
+        examples = "gokafka storage dump ./data/node1 --log orders-0 --from-offset 1000 --max 10 --records",
+        details = """
+                DIR is the broker's `data-dir`, and is not changed. `--log` is required. The command shows the log's
+                extent, vote and snapshot, then a line for each batch: index, offsets, term, kind (`data`, or the name
+                of a control batch), records, size, time, producer, compression, checksum. By default, the dump begins
+                at the beginning of the log.
+
+                JSON has one object per line: the log as in `inspect`, then each batch, followed by its records as in
+                `consume`.
+
+                Of a [damaged log](docs/operations/troubleshooting.md#damage), the dump shows each readable batch and a
+                line for each gap (`problem` in JSON), and the exit code is 1. The extent may be missing. Behind a
+                damaged header, an index may be unknown: `?`, or -1 in JSON.
+                """)
 public final class StorageDumpCommand implements Command {
     private static final int READ_BYTES = 1 << 20;
 

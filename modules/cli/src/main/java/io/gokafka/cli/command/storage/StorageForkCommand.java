@@ -6,13 +6,24 @@ import io.gokafka.api.HostPort;
 import io.gokafka.broker.offline.Fork;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Makes the copy of a data directory a member of a new cluster. */
+@Declaration(
+        arguments = "DIR",
+        summary = "make copies of data directories a cluster of their own",
+        examples =
+                "gokafka storage fork ./copy/node1 --raft-peers node1@test1:19092,node2@test2:19092,node3@test3:19092",
+        details = """
+                The command is for a restore drill, or a test cluster with real data. DIR is a copy, and becomes [a
+                member of a new cluster](docs/operations/identity.md#run-a-copy-beside-its-original). After a start, the
+                copy cannot return to the original cluster. Run the same command on the copy of each broker, as the
+                broker's user. Then start the copies. Copies with the same `--name` get the same cluster id.
+                """)
 public final class StorageForkCommand implements Command {
     @Parameter(
             names = "--name",

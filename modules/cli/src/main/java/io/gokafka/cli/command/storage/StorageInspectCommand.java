@@ -7,6 +7,7 @@ import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.broker.offline.LogName;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
@@ -16,7 +17,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows what is in a stopped broker's data directory. */
+@Declaration(
+        arguments = "DIR",
+        summary = "show what is in a stopped broker's data directory",
+        examples = {
+            "gokafka storage inspect ./data/node1",
+            "gokafka storage inspect ./data/node1 --log orders-0 --segments"
+        },
+        details = """
+                DIR is the broker's `data-dir`, and is not changed. The command shows each log's indexes, offsets, last
+                term, segments, size, vote and snapshot, and the damaged logs that were
+                [quarantined](docs/operations/troubleshooting.md#damage). If a log is unreadable, the command prints the
+                reason and exits with 1. `--segments` prints each segment's range and, with `storage=file`, its files.
+                JSON has all of that, and where each term begins.
+                """)
 public final class StorageInspectCommand implements Command {
     @Parameter(
             names = "--log",

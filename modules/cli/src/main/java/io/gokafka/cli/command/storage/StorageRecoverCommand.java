@@ -14,6 +14,7 @@ import io.gokafka.broker.offline.Recovery;
 import io.gokafka.broker.offline.RecoveryOutlook;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
@@ -35,7 +36,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a cluster of the brokers that are left, after a majority of the metadata's voters was lost for good. */
+@Declaration(
+        arguments = "DIR",
+        summary = "last resort: make a cluster of the brokers that have their data",
+        examples = {
+            "gokafka storage recover ./data/node1 # only shows what may be lost",
+            "gokafka storage recover ./data/node1 --accept-loss # only when a majority of the brokers has lost "
+                    + "its data for good; cannot be undone"
+        },
+        details = """
+                The command [makes a cluster of the survivors](docs/operations/recovery.md), when a majority of the
+                brokers has lost its data for good. Brokers that are down or cut off come back by themselves, and lose
+                nothing; this command would throw their newer records away.
+
+                DIR is the `data-dir` of a stopped survivor. Without `--accept-loss`, the command shows what may be
+                lost, changes nothing, and exits with 2. A recovery cannot be undone, so copy DIR first. After an
+                interruption, run the command again. Then start the survivor as usual.
+
+                To keep the data of several survivors, stop all, export each, and give all exports to each:
+
+                    gokafka storage recover DIR --export node1.survivor
+                    gokafka storage recover DIR --survivor node1.survivor --survivor node2.survivor --accept-loss
+                """)
 public final class StorageRecoverCommand implements Command {
     private static final int CONNECT_MILLIS = 2_000;
 

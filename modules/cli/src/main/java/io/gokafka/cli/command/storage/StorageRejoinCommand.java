@@ -12,13 +12,23 @@ import io.gokafka.broker.offline.Rejoin;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.broker.offline.StoredLevel;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 
-/** Sets a stopped broker's data aside, so that the broker returns as one with an empty disk. */
+@Declaration(
+        arguments = "DIR",
+        summary = "set a stopped broker's data aside, to rejoin with an empty disk",
+        examples = "gokafka storage rejoin ./data/node1",
+        details = """
+                The command is for a data directory that is fenced, or that went back in time. The command quarantines
+                all data, so that the broker [returns as one with an empty disk](docs/operations/identity.md#rejoin).
+                Nothing is deleted, so the disk needs room for a second copy. Run the command as the broker's user, for
+                one broker at a time, while the other brokers work.
+                """)
 public final class StorageRejoinCommand implements Command {
     @Parameter(
             names = "--keep-only-replicas",

@@ -9,6 +9,7 @@ import io.gokafka.broker.offline.SetAsideFolder;
 import io.gokafka.broker.offline.SetAsideFolder.Item;
 import io.gokafka.broker.offline.SetAsideFolder.Kind;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
@@ -26,7 +27,20 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, reads and deletes what a broker has set aside. The broker may run. */
+@Declaration(
+        arguments = "DIR",
+        summary = "list, read or delete the data that a broker has set aside",
+        examples = "gokafka storage set-aside ./data/node1",
+        details = """
+                DIR is the broker's `data-dir`. The command lists [what the broker has
+                quarantined](docs/operations/identity.md#set-aside-data). The broker may run. `--restore` works only
+                before the broker has joined again.
+
+                - `NAME.records` has records that were cut off a log. Nearly always, nobody had acknowledged those
+                  records.
+                - `NAME.orphan` stands for a log whose topic the metadata does not know.
+                - `NAME.directory` has the data from before a `storage rejoin`.
+                """)
 public final class StorageSetAsideCommand implements Command {
     @Parameter(names = "--read", order = 1, placeholder = "NAME", description = "Show the records of this item")
     private @Nullable String read;

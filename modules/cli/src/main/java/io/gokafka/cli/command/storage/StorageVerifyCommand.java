@@ -10,6 +10,7 @@ import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.broker.offline.Verification;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
@@ -20,7 +21,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all of a stopped broker's data and shows what is damaged. */
+@Declaration(
+        arguments = "DIR",
+        summary = "read all of a stopped broker's data, and show what is damaged",
+        examples = "gokafka storage verify ./data/node1",
+        details = """
+                DIR is the broker's `data-dir`, and is not changed. The command checks each batch's checksum, the order
+                of indexes, offsets and terms, the index files, manifests, votes and snapshots. Each finding has its
+                log, file, position, index and offset, and is [`damaged` or
+                `crash`](docs/operations/troubleshooting.md#tools-for-a-stopped-broker). A `damaged` finding gives exit
+                code 1. At most 1000 findings are listed; all are counted. What a crash leaves behind is no damage,
+                because the next start clears it up.
+                """)
 public final class StorageVerifyCommand implements Command {
     @Parameter(
             names = "--log",

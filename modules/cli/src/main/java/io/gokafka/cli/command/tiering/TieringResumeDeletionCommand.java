@@ -2,12 +2,20 @@ package io.gokafka.cli.command.tiering;
 
 import io.gokafka.api.request.ResumeTierDeletion;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 
-/** Lets the cluster delete the objects that it has kept since a recovery, a second copy of the cluster, or a loss of objects. */
+@Declaration(
+        summary = "after a recovery, a copy or a loss, let objects be deleted again",
+        examples = "gokafka tiering resume-deletion",
+        details = """
+                The command lets the brokers [delete tiered objects](docs/operations/tiering.md#deletion) again after a
+                recovery. The command also ends the wait after [a second copy of the cluster, or missing
+                objects](docs/operations/identity.md#object-stores), for backups too.
+                """)
 public final class TieringResumeDeletionCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

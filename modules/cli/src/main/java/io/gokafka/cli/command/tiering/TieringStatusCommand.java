@@ -3,13 +3,20 @@ package io.gokafka.cli.command.tiering;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Shows what tiered partitions have on the disks and in the object store. */
+@Declaration(
+        summary = "show what tiered topics have on the disks and in the object store",
+        examples = "gokafka tiering status --topic orders",
+        details = """
+                The command shows the local and the remote part of each [tiered](docs/operations/tiering.md) partition,
+                and the problems of the store.
+                """)
 public final class TieringStatusCommand extends ClientCommand {
     @Parameter(
             names = "--topic",

@@ -17,6 +17,7 @@ import io.gokafka.cli.args.Suggestions;
 import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Confirmation;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.PreviewViews;
 import io.gokafka.cli.command.shared.SettingOptions;
@@ -33,7 +34,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the settings of topics, their partitions, and their replication factor. */
+@Declaration(
+        arguments = "NAME...",
+        summary = "change a topic's settings, partitions or replication factor",
+        examples = {
+            "gokafka topics alter orders --config retention.ms=86400000 --delete-config segment.ms --partitions "
+                    + "12",
+            "gokafka topics alter orders --replication-factor 3 --wait"
+        },
+        details = """
+                The changes of settings are applied atomically. `--replication-factor` [adds or removes
+                replicas](docs/operations/balancing.md#change-the-replication-factor).
+
+                The command prints each old and new value. At a terminal, a change that deletes records [asks
+                first](docs/operations/daily-work.md#see-what-a-change-deletes), unless `--yes` is given.
+                """)
 public final class TopicsAlterCommand extends ClientCommand {
     @ParametersDelegate
     private final SettingOptions settings = new SettingOptions();

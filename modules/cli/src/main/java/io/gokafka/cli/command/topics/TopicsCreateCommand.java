@@ -8,6 +8,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
 import io.gokafka.cli.error.CliException;
@@ -20,7 +21,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates topics. */
+@Declaration(
+        arguments = "NAME...",
+        summary = "create a topic",
+        examples = {
+            "gokafka topics create orders --partitions 6 --replication-factor 3 --config retention.ms=86400000",
+            "gokafka topics create audit --replicas node1,node2 --replicas node2,node3"
+        },
+        details = """
+                `--replicas` takes the place of `--partitions` and `--replication-factor`.
+
+                The command returns when all partitions have a leader, which can take minutes for thousands of
+                partitions. After `--timeout`, or after 15 s without a new leader, the command prints how many
+                partitions still have none.
+                """)
 public final class TopicsCreateCommand extends ClientCommand {
     @Parameter(
             names = "--partitions",

@@ -10,6 +10,7 @@ import io.gokafka.broker.metadata.DeletionGuards;
 import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Confirmation;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -20,7 +21,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Deletes topics. */
+@Declaration(
+        arguments = "NAME...",
+        summary = "permanently delete a topic and its data",
+        examples = "gokafka topics delete orders",
+        details = """
+                At a terminal, the command [asks first](docs/operations/daily-work.md#see-what-a-change-deletes), unless
+                `--yes` is given.
+                """)
 public final class TopicsDeleteCommand extends ClientCommand {
     @Parameter(names = "--if-exists", order = 1, description = "Succeed also when there is no such topic")
     private boolean ifExists;

@@ -11,6 +11,7 @@ import io.gokafka.cli.args.Values;
 import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Confirmation;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -20,7 +21,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes the oldest records of a partition. */
+@Declaration(
+        arguments = "NAME",
+        summary = "permanently delete the oldest records of a partition",
+        examples = "gokafka topics delete-records orders --partition 0 --before-offset 1000",
+        details = """
+                `end` deletes all committed records. The command is refused for a topic with `cleanup.policy=compact`.
+                At a terminal, the command [asks first](docs/operations/daily-work.md#see-what-a-change-deletes), unless
+                `--yes` is given.
+                """)
 public final class TopicsDeleteRecordsCommand extends ClientCommand {
     @Parameter(names = "--partition", order = 1, placeholder = "N", description = "The partition, from 0 (required)")
     private @Nullable Integer partition;

@@ -7,6 +7,7 @@ import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.command.shared.SettingViews;
@@ -20,7 +21,18 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Describes a topic, with the offsets of its partitions. */
+@Declaration(
+        arguments = "NAME...",
+        summary = "show a topic's partitions, leaders, offsets and settings",
+        examples = "gokafka topics describe orders",
+        details = """
+                The command shows the overridden settings and [their
+                source](docs/operations/cluster-settings.md#which-value-applies). For each partition: the leader, term,
+                replicas, in-sync replicas (`AVAILABLE`), first and end offset, and the replicas that a reassignment
+                adds (`+`) and removes (`-`). The command warns of partitions in fewer
+                [racks](docs/operations/cluster.md#racks) than possible, and of uneven replication factors. While the
+                metadata has no leader, the command omits reassignments and warns.
+                """)
 public final class TopicsDescribeCommand extends ClientCommand {
     private static final Duration FOR_OFFSETS = Duration.ofSeconds(15);
 

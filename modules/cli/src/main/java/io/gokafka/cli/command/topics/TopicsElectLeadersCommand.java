@@ -5,6 +5,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -16,7 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes preferred replicas the leaders of their partitions. */
+@Declaration(
+        arguments = "[NAME]",
+        summary = "make preferred replicas leaders, of one topic or all",
+        examples = {"gokafka topics elect-leaders", "gokafka topics elect-leaders orders"},
+        details = """
+                This is Kafka's preferred leader election. The preferred leader is a partition's first replica. The exit
+                code is 1 if an election fails.
+                """)
 public final class TopicsElectLeadersCommand extends ClientCommand {
     /**
      * What came of a partition.

@@ -10,6 +10,7 @@ import io.gokafka.broker.metadata.DeletionGuards;
 import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Confirmation;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -18,7 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Deletes all records that topics have now. The topics, their settings and the offsets of groups stay. */
+@Declaration(
+        arguments = "NAME...",
+        summary = "permanently delete all records of a topic, and keep the topic",
+        examples = {"gokafka topics empty orders --dry-run", "gokafka topics empty orders"},
+        details = """
+                The command deletes all records that the topic has now. The settings and the groups stay, and offsets go
+                on counting. The `cleanup.policy` must include `delete`. At a terminal, the command [asks
+                first](docs/operations/daily-work.md#see-what-a-change-deletes), unless `--yes` is given.
+
+                For a schedule topic, use [`schedules cancel --all`](#schedules-cancel).
+                """)
 public final class TopicsEmptyCommand extends ClientCommand {
     @Parameter(names = "--dry-run", order = 1, description = "Only count the records")
     private boolean dryRun;

@@ -4,12 +4,13 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Lists the topics. */
+@Declaration(summary = "list the topics", examples = "gokafka topics list")
 public final class TopicsListCommand extends ClientCommand {
     @Parameter(names = "--internal", order = 1, description = "Also list the internal topics")
     private boolean internal;

@@ -11,6 +11,7 @@ import io.gokafka.api.request.PlannedMove;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -27,7 +28,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Moves a partition, a topic, or a broker's replicas to other brokers, or gives up such moves. */
+@Declaration(
+        arguments = "[NAME]",
+        summary = "reassign a partition, a topic or a broker's replicas, or cancel that",
+        examples = {
+            "gokafka topics move orders --partition 0 --to node2,node3,node4",
+            "gokafka topics move orders --all --to node4,node5,node6",
+            "gokafka topics move --from node1 --dry-run"
+        },
+        details = """
+                A partition stays available while [it moves](docs/operations/balancing.md#move-partitions). `--cancel`
+                restores the earlier replicas. `--all` and `--from` take the place of `--partition`.
+                """)
 public final class TopicsMoveCommand extends ClientCommand {
     @Parameter(names = "--partition", order = 1, placeholder = "N", description = "The partition, from 0")
     private @Nullable Integer partition;

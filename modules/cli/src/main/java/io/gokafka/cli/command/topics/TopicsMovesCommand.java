@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -17,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Lists the partitions that are being moved, with their progress. */
+@Declaration(summary = "list the reassignments in progress", examples = "gokafka topics moves", details = """
+                The list has the replicas that are being added and removed, the copied bytes and the time left. The
+                command fails while the metadata has no leader.
+                """)
 public final class TopicsMovesCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

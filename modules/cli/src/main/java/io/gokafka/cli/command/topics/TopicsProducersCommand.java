@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeProducers.Producer;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -13,7 +14,14 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the idempotent producers that a partition remembers. */
+@Declaration(
+        arguments = "NAME",
+        summary = "list the idempotent producers that a partition remembers",
+        examples = "gokafka topics producers orders --partition 0",
+        details = """
+                The list has each producer's id, epoch, last sequence number and time, and the first offset of an open
+                transaction (`OPEN FROM`).
+                """)
 public final class TopicsProducersCommand extends ClientCommand {
     @Parameter(names = "--partition", order = 1, placeholder = "N", description = "The partition, from 0 (required)")
     private @Nullable Integer partition;

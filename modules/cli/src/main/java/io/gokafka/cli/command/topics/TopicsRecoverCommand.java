@@ -7,6 +7,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.error.CliException;
@@ -20,7 +21,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Has the best replica that is left lead, where a majority is lost for good. */
+@Declaration(
+        arguments = "NAME",
+        summary = "hold an unclean election for partitions that have lost most replicas for good",
+        examples = {
+            "gokafka topics recover orders",
+            "gokafka topics recover orders --accept-loss # loses the records that only the lost replicas had"
+        },
+        details = """
+                The command is for partitions that have lost a majority of their replicas **permanently**. If brokers
+                are only down or cut off, start or reconnect them instead.
+
+                The remaining replica with the best log becomes the leader. Without `--accept-loss`, that happens only
+                where the replica provably has all acknowledged records, as one of two replicas has. With
+                `--accept-loss`, records that only the lost replicas had are lost.
+
+                The command skips a partition that has a leader, can elect one, or has a replica that does not answer
+                although its broker is up. Brokers that do not reach a majority of the cluster do nothing; if that
+                majority is lost for good, see [`storage recover`](#storage-recover).
+
+                Afterwards, run `brokers remove` for the lost brokers, so that other brokers get replicas. If a lost
+                broker returns instead, its replicas follow the new leader. Their extra records are
+                [quarantined](docs/operations/identity.md#set-aside-data).
+                """)
 public final class TopicsRecoverCommand extends ClientCommand {
     @Parameter(
             names = "--accept-loss",

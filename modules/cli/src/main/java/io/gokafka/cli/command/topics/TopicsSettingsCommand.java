@@ -2,13 +2,22 @@ package io.gokafka.cli.command.topics;
 
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Shows all settings of a topic. */
+@Declaration(
+        arguments = "NAME",
+        summary = "show all settings of a topic, and where they come from",
+        examples = "gokafka topics settings orders",
+        details = """
+                The command shows every setting, its value, and [its
+                source](docs/operations/cluster-settings.md#which-value-applies): `topic`, `broker_override`, `cluster`,
+                `broker` or `default`. JSON adds the type and a description.
+                """)
 public final class TopicsSettingsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

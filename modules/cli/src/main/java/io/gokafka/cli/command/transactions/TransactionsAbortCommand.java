@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.cli.args.Values;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
@@ -11,7 +12,22 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import org.jspecify.annotations.Nullable;
 
-/** Aborts the open transaction of a producer, or in one partition a transaction that no coordinator knows. */
+@Declaration(
+        arguments = "[NAME]",
+        summary = "abort a producer's transaction, or one that hangs",
+        examples = {
+            "gokafka transactions abort billing-1",
+            "gokafka transactions abort --topic orders --partition 0 --start-offset 1742"
+        },
+        details = """
+                With NAME, the command aborts the open transaction of the producer with this transactional id, in all
+                its partitions. The producer is fenced until it restarts.
+
+                With `--topic`, `--partition` and `--start-offset`, the command aborts a transaction in this partition
+                only. Use that for a hanging transaction, which `topics producers` shows and `transactions list` does
+                not. Such a transaction holds up readers of committed records. **The transaction's records in this
+                partition are lost.** A running producer may still commit the other partitions.
+                """)
 public final class TransactionsAbortCommand extends ClientCommand {
     @Parameter(
             names = "--topic",

@@ -2,11 +2,16 @@ package io.gokafka.cli.command.transactions;
 
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
-/** Describes a transactional producer, and the partitions of its open transaction. */
+@Declaration(
+        arguments = "NAME",
+        summary = "show a transactional producer and its open transaction",
+        examples = "gokafka transactions describe billing-1",
+        details = "The command shows a producer's id, epoch and timeout, and the partitions of its open transaction.")
 public final class TransactionsDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

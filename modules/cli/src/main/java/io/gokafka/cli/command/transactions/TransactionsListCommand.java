@@ -2,6 +2,7 @@ package io.gokafka.cli.command.transactions;
 
 import io.gokafka.api.request.ListTransactions.Transaction;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -9,7 +10,14 @@ import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
-/** Lists the transactional producers. */
+@Declaration(
+        summary = "list the transactional producers, and what they are doing",
+        examples = "gokafka transactions list",
+        details = """
+                The list has each producer's transactional id, producer id, state of the last transaction (`ongoing`,
+                `committing`, `aborting`, `committed`, `aborted`, or `empty` if there was none), and since when it is
+                open.
+                """)
 public final class TransactionsListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {

@@ -1,4 +1,4 @@
-package io.gokafka.cli.command.server;
+package io.gokafka.cli.command;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
@@ -7,7 +7,9 @@ import io.gokafka.broker.config.Installation;
 import io.gokafka.broker.plugin.PluginInfo;
 import io.gokafka.broker.plugin.PluginKind;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.cli.command.server.ServerOptions;
 import io.gokafka.cli.command.shared.Command;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
 import io.gokafka.cli.command.shared.OutputOptions;
@@ -20,8 +22,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the plugins that a broker with this configuration would find. */
-public final class PluginsListCommand implements Command {
+@Declaration(
+        summary = "list the plugins that are installed; needs no cluster",
+        examples = "gokafka plugins list",
+        details = """
+                The list has the kind, name, version and directory of each plugin that a broker would find. For a broken
+                plugin, the command prints the reason and exits with 1.
+                """)
+final class PluginsListCommand implements Command {
     @Parameter(names = "--config", order = 1, placeholder = "FILE", description = "A broker's configuration file")
     private @Nullable Path config;
 

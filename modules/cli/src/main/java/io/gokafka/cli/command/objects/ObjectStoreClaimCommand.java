@@ -1,13 +1,20 @@
-package io.gokafka.cli.command.tiering;
+package io.gokafka.cli.command.objects;
 
 import io.gokafka.api.request.ClaimStore;
 import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 
-/** Makes the cluster accept its object store, in the place of a store that is lost. */
-public final class StoreClaimCommand extends ClientCommand {
+@Declaration(
+        summary = "accept the object store in the place of a store that is lost",
+        examples = "gokafka object-store claim",
+        details = """
+                The command makes the cluster accept its `object-store` as it is, when [the right store is
+                lost](docs/operations/identity.md#the-store-is-empty-or-wrong). The store of another cluster is refused.
+                """)
+public final class ObjectStoreClaimCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();

@@ -1,0 +1,148 @@
+package io.gokafka.cli.command;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The table of contents: each first word is a command, or a noun with verbs. In the order of the help.
+ *
+ * <p>The table has words and no classes, so that a start loads only the class of the command that runs.
+ */
+enum FirstWord {
+    CLUSTER(Purpose.START, Chapter.SERVER),
+    PRODUCE(Purpose.START, Chapter.RECORDS),
+    CONSUME(Purpose.START, Chapter.RECORDS),
+    JOIN(Purpose.START, Chapter.SERVER),
+    SERVER(Purpose.START, Chapter.SERVER),
+    STATUS(Purpose.START, Chapter.BROKERS),
+    TOPICS(
+            Purpose.DATA,
+            Chapter.TOPICS,
+            "create, inspect, change, move and delete topics",
+            "create list describe settings alter move moves elect-leaders recover"
+                    + " producers delete-records empty delete"),
+    GROUPS(
+            Purpose.DATA,
+            Chapter.GROUPS,
+            "show the lag of consumer groups, and reset their offsets",
+            "list describe settings alter redrive reset delete-offsets remove-member delete"),
+    QUEUES(
+            Purpose.DATA,
+            Chapter.QUEUES,
+            "make and watch work queues with retries and dead letters",
+            "create list describe redrive"),
+    SCHEDULES(Purpose.DATA, Chapter.SCHEDULES, "list and cancel records that wait for their time", "list cancel"),
+    TRANSACTIONS(Purpose.DATA, Chapter.TRANSACTIONS, "inspect and abort transactions", "list describe abort"),
+    SCHEMAS(
+            Purpose.DATA,
+            Chapter.SCHEMAS,
+            "register, check and compare schemas",
+            "list show register check diff delete settings import"),
+    APPLY(Purpose.DATA, Chapter.APPLY),
+    EXPORT(Purpose.DATA, Chapter.APPLY),
+    BROKERS(
+            Purpose.OPERATE,
+            Chapter.BROKERS,
+            "inspect, configure, balance, drain and remove brokers",
+            "list describe logs settings alter log-level throttle balance drain raise-level remove"),
+    BACKUPS(
+            Purpose.OPERATE,
+            Chapter.BACKUPS,
+            "make, verify and restore backups",
+            "create list describe status verify restore cancel-restore resume-retention"),
+    LINKS(
+            Purpose.OPERATE,
+            Chapter.LINKS,
+            "copy another cluster, to move in or to fail over",
+            "check create list status verify promote pause resume alter delete"),
+    TIERING(
+            Purpose.OPERATE,
+            Chapter.TIERING,
+            "watch the records that have moved to the object store",
+            "status resume-deletion"),
+    OBJECT_STORE(Purpose.OPERATE, Chapter.OBJECTS, "check an object store, or replace a lost store", "check claim"),
+    STORAGE(
+            Purpose.OPERATE,
+            Chapter.STORAGE,
+            "inspect, convert and recover a stopped broker's data",
+            "inspect verify dump set-aside rejoin fork convert recover"),
+    SECURE(Purpose.ACCESS, Chapter.SECURITY, "make, renew and revoke certificates", "init renew certificate revoke"),
+    USERS(Purpose.ACCESS, Chapter.SECURITY, "manage users and their passwords", "create password list delete"),
+    ACLS(Purpose.ACCESS, Chapter.SECURITY, "allow and deny operations to users", "allow deny remove list check"),
+    QUOTAS(Purpose.ACCESS, Chapter.SECURITY, "limit what clients may use", "set list"),
+    CONTEXTS(Purpose.OTHER, Chapter.CONTEXTS, "save clusters under names, and choose one", "add list use delete"),
+    PLUGINS(Purpose.OTHER, Chapter.PROGRAM, "list the installed plugins", "list"),
+    COMPLETION(Purpose.OTHER, Chapter.PROGRAM),
+    VERSION(Purpose.OTHER, Chapter.PROGRAM),
+    HELP(Purpose.OTHER, Chapter.PROGRAM);
+
+    /** The headings of the help's first screen. */
+    enum Purpose {
+        START,
+        DATA,
+        OPERATE,
+        ACCESS,
+        OTHER
+    }
+
+    private final Purpose purpose;
+    private final Chapter chapter;
+    private final String nounSummary;
+    private final String verbs;
+
+    /** A word that is a command by itself. */
+    FirstWord(Purpose purpose, Chapter chapter) {
+        this(purpose, chapter, "", "");
+    }
+
+    /** A noun, with spaces between its verbs. */
+    FirstWord(Purpose purpose, Chapter chapter, String nounSummary, String verbs) {
+        this.purpose = purpose;
+        this.chapter = chapter;
+        this.nounSummary = nounSummary;
+        this.verbs = verbs;
+    }
+
+    static Optional<FirstWord> of(String word) {
+        for (FirstWord first : values()) {
+            if (first.word().equals(word)) {
+                return Optional.of(first);
+            }
+        }
+        return Optional.empty();
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    Purpose purpose() {
+        return purpose;
+    }
+
+    Chapter chapter() {
+        return chapter;
+    }
+
+    boolean isNoun() {
+        return !verbs.isEmpty();
+    }
+
+    List<String> verbs() {
+        return isNoun() ? List.of(verbs.split(" ")) : List.of();
+    }
+
+    String summary() {
+        return isNoun() ? nounSummary : commands().getFirst().summary();
+    }
+
+    List<CommandSpec> commands() {
+        return isNoun() ? verbs().stream().map(this::command).toList() : List.of(new CommandSpec(word(), chapter));
+    }
+
+    /** The command of one of {@link #verbs}. */
+    CommandSpec command(String verb) {
+        return new CommandSpec(String.join(" ", word(), verb), chapter);
+    }
+}

@@ -1,0 +1,53 @@
+package io.gokafka.cli.command.schedules;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.cli.args.Values;
+import io.gokafka.cli.error.CliException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The flags that choose waiting records without naming each key. */
+final class SelectionOptions {
+    @Parameter(
+            names = "--prefix",
+            order = 1,
+            placeholder = "KEY",
+            description = "The records whose keys begin with this text")
+    private @Nullable String prefix;
+
+    @Parameter(
+            names = "--from",
+            order = 2,
+            placeholder = "TIME",
+            description = "The records that are due at this time or later, such as 2027-03-01T09:00:00Z")
+    private @Nullable String from;
+
+    @Parameter(
+            names = "--until",
+            order = 3,
+            placeholder = "TIME",
+            description = "The records that are due before this time")
+    private @Nullable String until;
+
+    @Parameter(names = "--all", order = 4, description = "All records that wait in the topic")
+    private boolean all;
+
+    /** Empty when none of the flags is given. */
+    Optional<Selection> selection(KeyOptions keys) {
+        boolean isNarrowed = prefix != null || from != null || until != null;
+        if (all && isNarrowed) {
+            throw CliException.usage("--all excludes --prefix, --from and --until; leave out --all or the others");
+        }
+        if (prefix != null && prefix.isEmpty()) {
+            throw CliException.usage("--prefix is empty; to cancel all records, write --all");
+        }
+        Selection selection = new Selection(
+                prefix == null ? new byte[0] : keys.bytes(prefix),
+                from == null ? 0 : Values.dueTime("--from", from),
+                until == null ? Long.MAX_VALUE : Values.dueTime("--until", until));
+        if (selection.until() <= selection.from()) {
+            throw CliException.usage("the range of times is empty; give --until a later time than --from");
+        }
+        return all || isNarrowed ? Optional.of(selection) : Optional.empty();
+    }
+}
