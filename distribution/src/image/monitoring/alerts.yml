@@ -259,7 +259,7 @@ groups:
         expr: (min_over_time(gokafka_client_state_used_ratio[5m]) >= 0.75) * on (job, instance, state) group_left (client) gokafka_client_state_source
         labels: {severity: warning}
         annotations:
-          summary: "The memory for {{ $labels.state }} on {{ $labels.instance }} is {{ $value | humanizePercentage }} full.{{ if $labels.client }} Client {{ $labels.client }} adds most.{{ end }} {{ if eq $labels.state `schedules` }}Cancel scheduled records,{{ else }}Let applications reuse their group ids, producers and transactional ids,{{ end }} or raise GOKAFKA_HEAP. 'gokafka status' has the steps."
+          summary: "The memory for {{ $labels.state }} on {{ $labels.instance }} is {{ $value | humanizePercentage }} full.{{ if $labels.client }} Client {{ $labels.client }} adds most.{{ end }} {{ if eq $labels.state `schedules` }}Cancel scheduled records,{{ else if eq $labels.state `partitions` }}Delete topics, add brokers,{{ else }}Let applications reuse their group ids, producers and transactional ids,{{ end }} or raise GOKAFKA_HEAP. 'gokafka status' has the steps."
       - alert: GokafkaMembersKeepTimingOut
         expr: sum by (job) (increase(gokafka_group_member_timeouts_total[5m])) > 0
         for: 15m

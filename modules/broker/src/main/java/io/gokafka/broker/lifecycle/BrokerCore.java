@@ -17,6 +17,7 @@ import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
 import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.config.RetentionKeys;
+import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.datadir.LostBrokers;
@@ -53,6 +54,7 @@ import io.gokafka.broker.metadata.BrokerRemoval;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.Controller;
 import io.gokafka.broker.metadata.MoveWatch;
+import io.gokafka.broker.metadata.PartitionLimit;
 import io.gokafka.broker.metadata.ThrottleUpdates;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.offline.SetAsideFolder;
@@ -299,10 +301,13 @@ final class BrokerCore implements AutoCloseable {
                 Background.threads(),
                 space,
                 installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
-                TableBudget.ofHeap(Runtime.getRuntime().maxMemory()),
+                TableBudget.ofHeap(Runtime.getRuntime().maxMemory(), metadata.fairShares()),
                 installed.appendChecks(),
                 installed.find(TieredReads.class).orElse(TieredReads.NONE));
         services.tables().limits().forEach(installed::addLimit);
+        installed.addLimit(PartitionLimit.install(
+                metadata, config.id(), plugins.settings().get(TopicKeys.MAX_PARTITIONS_PER_BROKER)));
+        installed.addLimit(metadata.fairShares().limit());
         PartitionFactory factory = new PartitionFactory(
                 storage,
                 topic -> defaults.with(metadata.image().configsOf(topic, config.id()))

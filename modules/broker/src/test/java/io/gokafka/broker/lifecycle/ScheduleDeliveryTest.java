@@ -15,6 +15,7 @@ import io.gokafka.broker.feature.schedule.index.IndexBudget;
 import io.gokafka.broker.feature.schedule.index.ScheduleLog;
 import io.gokafka.broker.feature.schedule.index.Waiting;
 import io.gokafka.broker.feature.schedule.index.WaitingRecords;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.tck.consensus.Await;
 import java.time.Instant;
@@ -232,6 +233,7 @@ final class ScheduleDeliveryTest extends ScheduleFixture {
     /** An index beside the scheduler's, which reads only when the test asks. */
     private WaitingRecords secondIndex(int limit) {
         return new WaitingRecords(
-                new ScheduleLog(partition(later), MemoryAccount.HEAP.pooled("test", 1 << 20)), new IndexBudget(limit));
+                new ScheduleLog(partition(later), MemoryAccount.HEAP.pooled("test", 1 << 20)),
+                new IndexBudget(limit, FairShare.NONE));
     }
 }

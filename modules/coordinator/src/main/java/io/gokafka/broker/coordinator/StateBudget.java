@@ -3,11 +3,19 @@ package io.gokafka.broker.coordinator;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.Holdings;
 import io.gokafka.broker.limit.StateLimit;
+import io.gokafka.broker.limit.Teams.Team;
+import io.gokafka.broker.limit.Use;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataAccess;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -18,7 +26,7 @@ import java.util.function.Supplier;
  * <p>Every replica holds its partition's whole state, a follower cannot refuse, and any broker may inherit all partitions. So the limit is for the
  * state of the whole topic, which a broker estimates from the partitions that the broker hosts.
  *
- * <p>At the limit, leaders refuse new keys. The keys that exist may grow by half of the limit, counted from what their partition holds when its
+ * <p>Leaders refuse the new keys of a team that has its {@link FairShare}. The keys that exist may grow by half of the limit, counted from what their partition holds when its
  * leader first finds the budget full. So established clients also go on with stored data that is far above the limit. A replay is never refused.
  *
  * <p>Threading: safe for use by several threads; nothing waits.
@@ -29,20 +37,25 @@ public final class StateBudget {
 
     private final long maxBytes;
     private final IntSupplier partitionCount;
+    private final FairShare fair;
+    private final FairShare elastic;
     private final StateLimit limit;
     private final AtomicLong hostedBytes = new AtomicLong();
     private final AtomicLong proposedBytes = new AtomicLong();
-    private final AtomicInteger hostedPartitions = new AtomicInteger();
+    private final List<Holdings> hostedPartitions = new CopyOnWriteArrayList<>();
 
     /** {@code partitionCount} gives the number of partitions of the internal topic, at least 1. */
-    public StateBudget(StateLimit.Kind kind, long maxBytes, IntSupplier partitionCount) {
+    public StateBudget(StateLimit.Kind kind, long maxBytes, IntSupplier partitionCount, FairShare fair) {
+        this.fair = fair;
+        this.elastic = fair.elastic();
         this.maxBytes = maxBytes;
         this.partitionCount = partitionCount;
-        this.limit = new StateLimit(kind, this::usedRatio);
+        this.limit = new StateLimit(kind, this::usedRatio, () -> fair.describeLargest(use()));
     }
 
-    /** Makes the budget of an internal topic, and shows the budget in the broker's status and metrics. */
-    public static StateBudget install(FeatureContext context, String topic, StateLimit.Kind kind, long maxBytes) {
+    /** Makes the budget of an internal topic, and shows the budget in the broker's status and metrics. The ACLs for {@code keys} define the teams. */
+    public static StateBudget install(
+            FeatureContext context, String topic, ResourceType keys, StateLimit.Kind kind, long maxBytes) {
         MetadataAccess metadata = context.kernel().metadata();
         StateBudget budget = new StateBudget(
                 kind,
@@ -50,33 +63,49 @@ public final class StateBudget {
                 () -> metadata.image()
                         .topic(topic)
                         .map(ClusterImage.Topic::partitionCount)
-                        .orElse(1));
+                        .orElse(1),
+                metadata.fairShares().of(keys));
+        metadata.fairShares().countHeap(budget.hostedBytes::get);
         context.addLimit(budget.limit);
         return budget;
     }
 
     /** A budget that refuses nothing, for a state outside of a broker. */
     public static StateBudget unbounded() {
-        return new StateBudget(new StateLimit.Kind("keys", "keys", ""), Long.MAX_VALUE, () -> 1);
+        return new StateBudget(new StateLimit.Kind("keys", "keys", ""), Long.MAX_VALUE, () -> 1, FairShare.NONE);
     }
 
     /** The estimated bytes of the whole topic's state, divided by the limit. */
     public double usedRatio() {
-        int hosted = Math.max(1, hostedPartitions.get());
-        return (double) hostedBytes.get() / maxBytes * Math.max(hosted, partitionCount.getAsInt()) / hosted;
+        return (double) ofWholeTopic(hostedBytes.get()) / maxBytes;
+    }
+
+    private long ofWholeTopic(long bytes) {
+        int hosted = Math.max(1, hostedPartitions.size());
+        return bytes * Math.max(hosted, partitionCount.getAsInt()) / hosted;
+    }
+
+    private Use use() {
+        return Use.of(ofWholeTopic(hostedBytes.get()), teams -> {
+            Map<Team, Long> byTeam = new HashMap<>();
+            hostedPartitions.forEach(partition ->
+                    partition.byTeam(teams).forEach((team, bytes) -> byTeam.merge(team, bytes, Long::sum)));
+            byTeam.replaceAll((_, bytes) -> ofWholeTopic(bytes));
+            return byTeam;
+        });
     }
 
     /**
      * Lets a client create a key.
      *
-     * @param key the key in words, such as {@code group 'billing'}
-     * @throws RequestException {@code STATE_LIMIT_REACHED} when the budget is full; {@code OVERLOADED} while much growth waits for its commit
+     * @param noun what the key is, such as {@code group}
+     * @throws RequestException {@code STATE_LIMIT_REACHED} when the key's team has no room; {@code OVERLOADED} while much growth waits for its commit
      */
-    public void admit(String key, RequestContext client) {
+    public void admit(String noun, String key, RequestContext client) {
         limit.askedBy(client);
-        if (usedRatio() >= 1) {
-            throw limit.refusal(ErrorCode.STATE_LIMIT_REACHED, "the new " + key);
-        }
+        elastic.check(key, 1, maxBytes, use()).ifPresent(shortage -> {
+            throw limit.refusal(ErrorCode.STATE_LIMIT_REACHED, "the new " + noun + " '" + key + "'", shortage, "bytes");
+        });
         if (proposedBytes.get() > maxBytes / 8) {
             throw new RequestException(
                     ErrorCode.OVERLOADED, "many new " + limit.kind().entries() + " are being stored: try again");
@@ -105,13 +134,14 @@ public final class StateBudget {
 
     /** Creates the empty share of one partition. The caller closes the share. */
     public Share share() {
-        hostedPartitions.incrementAndGet();
-        return new Share();
+        Share share = new Share();
+        hostedPartitions.add(share.keys);
+        return share;
     }
 
     /** One partition's use of the budget. */
     public final class Share implements AutoCloseable {
-        private long bytes;
+        private final Holdings keys = new Holdings();
         private long leastBytesWhileFull = Long.MAX_VALUE;
         private boolean isClosed;
 
@@ -123,26 +153,43 @@ public final class StateBudget {
         }
 
         /** The bytes that the partition holds. */
-        public synchronized long bytes() {
-            return bytes;
+        public long bytes() {
+            return keys.total();
         }
 
-        /** Counts more bytes, or fewer when {@code change} is negative. */
-        public synchronized void add(long change) {
+        /** Counts more bytes for a key, or fewer when {@code change} is negative. */
+        public synchronized void add(String key, long change) {
             if (!isClosed && change != 0) {
-                bytes += change;
+                keys.add(key, change);
                 hostedBytes.addAndGet(change);
             }
+        }
+
+        /** Forgets all keys. */
+        public synchronized void clear() {
+            hostedBytes.addAndGet(-bytes());
+            keys.clear();
+        }
+
+        /** Whether a new key's team has room in this partition, which has {@code count} keys and may have {@code max}. */
+        public boolean hasRoomForKey(String key, long count, long max) {
+            return fair.ignoringHeap()
+                    .check(key, 1, max, Use.of(count, keys::namesByTeam))
+                    .isEmpty();
+        }
+
+        /** Whether a key's team has room for more bytes in this partition, which may have {@code max} bytes. */
+        public boolean hasRoomForBytes(String key, long growth, long max) {
+            return fair.ignoringHeap().check(key, growth, max, keys).isEmpty();
         }
 
         /**
          * Lets an existing key grow. For a leader that has replayed its log.
          *
          * @param growth bytes; a change that adds none is always allowed
-         * @param key the key in words
-         * @throws RequestException {@code OVERLOADED} when the budget is full, and the partition has used up its reserve
+         * @throws RequestException {@code OVERLOADED} when the budget is full, the key's team has its share, and the partition has used up its reserve
          */
-        public synchronized void checkGrowth(long growth, Supplier<String> key) {
+        public synchronized void checkGrowth(String noun, String key, long growth) {
             if (growth <= 0) {
                 return;
             }
@@ -150,9 +197,12 @@ public final class StateBudget {
                 leastBytesWhileFull = Long.MAX_VALUE;
                 return;
             }
-            leastBytesWhileFull = Math.min(leastBytesWhileFull, bytes);
-            if (bytes - leastBytesWhileFull >= maxBytes / 2 / partitionCount.getAsInt()) {
-                throw limit.refusal(ErrorCode.OVERLOADED, "more state of " + key.get());
+            leastBytesWhileFull = Math.min(leastBytesWhileFull, bytes());
+            if (bytes() - leastBytesWhileFull >= maxBytes / 2 / partitionCount.getAsInt()) {
+                elastic.check(key, growth, maxBytes, use()).ifPresent(shortage -> {
+                    throw limit.refusal(
+                            ErrorCode.OVERLOADED, "more state of " + noun + " '" + key + "'", shortage, "bytes");
+                });
             }
         }
 
@@ -174,9 +224,9 @@ public final class StateBudget {
         @Override
         public synchronized void close() {
             if (!isClosed) {
-                add(-bytes);
+                clear();
                 isClosed = true;
-                hostedPartitions.decrementAndGet();
+                hostedPartitions.remove(keys);
             }
         }
     }

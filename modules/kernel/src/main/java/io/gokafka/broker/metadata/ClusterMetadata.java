@@ -22,12 +22,14 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.ReportLeaders;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.ConsensusNames;
+import io.gokafka.broker.limit.FairShares;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.partition.Replica;
@@ -73,6 +75,9 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private final FairShares fairShares =
+            new FairShares(() -> image().security().acls(), Runtime.getRuntime().maxMemory());
+    private volatile PartitionLimit partitionLimit = PartitionLimit.unbounded();
     private volatile boolean hasObjectStore;
     private volatile String consensusName = "";
     private volatile Life life;
@@ -289,7 +294,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
             Decision<TopicCreated> created = create(state, request);
             ConfigDecisions.checkNewValues(
                     Map.of(), request.configs(), state.view().brokerConfigs(), retention);
-            return OperatorPlacements.add(state, request, created);
+            return OperatorPlacements.add(state, request, withinLimit(state, created));
         });
     }
 
@@ -310,6 +315,33 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     @Override
     public int defaultReplicationFactor() {
         return defaults.replicationFactor();
+    }
+
+    @Override
+    public FairShares fairShares() {
+        return fairShares;
+    }
+
+    void limitPartitions(PartitionLimit limit) {
+        partitionLimit = limit;
+    }
+
+    @Override
+    public void checkRoomForReplicas(long added) {
+        partitionLimit.checkTotal(image(), added);
+    }
+
+    private Decision<TopicCreated> withinLimit(ClusterState state, Decision<TopicCreated> created) {
+        partitionLimit.check(
+                state.view(), created.answer().name(), created.answer().initialVoters());
+        return created;
+    }
+
+    private void checkRoom(ClusterImage image, CreatePartitions request) {
+        partitionLimit.check(
+                image,
+                request.topic(),
+                TopicDecisions.addition(image, request, consensus.reachable()).initialVoters());
     }
 
     /** Names the broker's consensus plugin, before the first request. */
@@ -351,7 +383,8 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<TopicCreated> createCopy(CreateTopic request, UUID owner, Optional<UUID> sourceTopic) {
-        return decide(state -> CopyDecisions.create(state, owner, sourceTopic, create(state, request)));
+        return decide(
+                state -> withinLimit(state, CopyDecisions.create(state, owner, sourceTopic, create(state, request))));
     }
 
     @Override
@@ -381,6 +414,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     public CompletableFuture<CreatePartitions.Result> addPartitions(CreatePartitions request) {
         return decide(state -> {
             state.view().topic(request.topic()).ifPresent(topic -> TopicGuards.checkAddPartitions(state.view(), topic));
+            checkRoom(state.view(), request);
             return OperatorPlacements.add(
                     state, request, TopicDecisions.addPartitions(state, request, consensus.reachable()));
         });
@@ -388,7 +422,8 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<CreatePartitions.Result> growCopy(UUID topic, int total) {
-        return decide(state -> CopyDecisions.grow(state, topic, total, consensus.reachable()));
+        return decide(state -> CopyDecisions.grow(
+                state, topic, total, consensus.reachable(), request -> checkRoom(state.view(), request)));
     }
 
     /** See {@link ConfigDecisions#alter}. */
@@ -398,7 +433,8 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<AlterGroupConfig.Result> alterConfig(AlterGroupConfig request, SettingRules rules) {
-        return decide(state -> GroupConfigDecisions.alter(state, request, rules));
+        return decide(state -> GroupConfigDecisions.alter(
+                state, request, rules, fairShares.of(ResourceType.GROUP).ignoringHeap()));
     }
 
     /** See {@link BrokerConfigDecisions}. */
@@ -433,7 +469,13 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     /** See {@link BulkMoveDecisions#alter}. */
     public CompletableFuture<AlterReplicationFactor.Result> alterReplicationFactor(AlterReplicationFactor request) {
-        return decide(state -> BulkMoveDecisions.alter(state, request, consensus.reachable()));
+        return decide(state -> {
+            Decision<AlterReplicationFactor.Result> planned =
+                    BulkMoveDecisions.alter(state, request, consensus.reachable());
+            partitionLimit.checkMoves(
+                    state.view(), request.topic(), planned.answer().moves());
+            return planned;
+        });
     }
 
     /** See {@link BulkMoveDecisions#move}. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** What the kernel decides about {@link Copies}. Pure. */
 final class CopyDecisions {
@@ -37,13 +38,17 @@ final class CopyDecisions {
     }
 
     /** Gives a copy the partitions that its source has got, unless the copy's promotion is past cancelling. */
-    static Decision<CreatePartitions.Result> grow(ClusterState state, UUID id, int total, Set<BrokerId> reachable) {
+    static Decision<CreatePartitions.Result> grow(
+            ClusterState state, UUID id, int total, Set<BrokerId> reachable, Consumer<CreatePartitions> checkRoom) {
         return state.view()
                 .copies()
                 .find(id)
                 .filter(copy -> copy.state().isCopying())
-                .map(copy -> TopicDecisions.addPartitions(
-                        state, new CreatePartitions(copy.name(), total, List.of(), false), reachable))
+                .map(copy -> {
+                    CreatePartitions request = new CreatePartitions(copy.name(), total, List.of(), false);
+                    checkRoom.accept(request);
+                    return TopicDecisions.addPartitions(state, request, reachable);
+                })
                 .orElseGet(() -> Decision.unchanged(new CreatePartitions.Result()));
     }
 }

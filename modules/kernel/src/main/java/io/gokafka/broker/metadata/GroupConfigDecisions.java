@@ -5,6 +5,8 @@ import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.Use;
 import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
@@ -12,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** What changes of a consumer group's settings come to: all of them, or none. Pure. */
 final class GroupConfigDecisions {
@@ -26,7 +30,8 @@ final class GroupConfigDecisions {
     private GroupConfigDecisions() {}
 
     /** Changes settings of a group, whether there is such a group or not. */
-    static Decision<AlterGroupConfig.Result> alter(ClusterState state, AlterGroupConfig request, SettingRules rules) {
+    static Decision<AlterGroupConfig.Result> alter(
+            ClusterState state, AlterGroupConfig request, SettingRules rules, FairShare fair) {
         state.level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
         String group = request.group();
         checkName(group);
@@ -47,7 +52,7 @@ final class GroupConfigDecisions {
         rules.removeOrphans(configs);
         rules.check(configs);
         if (before.isEmpty() && !configs.isEmpty()) {
-            checkRoom(all, group);
+            checkRoom(all, group, fair);
         }
         boolean unchanged = request.validateOnly() || configs.equals(before);
         return ClusterDecisions.decision(
@@ -65,11 +70,12 @@ final class GroupConfigDecisions {
         }
     }
 
-    private static void checkRoom(Map<String, Map<String, String>> all, String group) {
-        long taken = all.keySet().stream()
-                .mapToLong(name -> name.length() + PER_GROUP)
-                .sum();
-        if (taken + group.length() + PER_GROUP > MAX_CHARACTERS) {
+    private static void checkRoom(Map<String, Map<String, String>> all, String group, FairShare fair) {
+        ToLongFunction<String> size = name -> name.length() + PER_GROUP;
+        Use taken = Use.of(
+                all.keySet().stream().mapToLong(size).sum(),
+                teams -> all.keySet().stream().collect(Collectors.groupingBy(teams::of, Collectors.summingLong(size))));
+        if (fair.check(group, size.applyAsLong(group), MAX_CHARACTERS, taken).isPresent()) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST,
                     all.size()

@@ -7,6 +7,7 @@ import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ListReassignments;
+import io.gokafka.broker.limit.FairShares;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.partition.ReplicaAccess;
 import io.gokafka.broker.topic.TopicConfig;
@@ -61,6 +62,15 @@ public interface MetadataAccess {
      * block. Fails with {@code NOT_LEADER} unless this broker leads the metadata.
      */
     CompletableFuture<Boolean> change(Function<ClusterImage, List<ClusterRecord>> changes);
+
+    /** Divides this broker's limits among the teams that the ACLs define. */
+    FairShares fairShares();
+
+    /**
+     * Throws {@code STATE_LIMIT_REACHED} unless the brokers together have room for so many more replicas. A restore asks once for all its topics, so
+     * {@link #checkCopy} and {@link #createCopyOnFewerBrokers} leave that limit out.
+     */
+    void checkRoomForReplicas(long added);
 
     /** Creates a topic, as for a client. */
     CompletableFuture<TopicCreated> createTopic(CreateTopic request);

@@ -139,7 +139,12 @@ final class TopicDecisions {
     /** Gives a topic more partitions. */
     static Decision<CreatePartitions.Result> addPartitions(
             ClusterState state, CreatePartitions request, Set<BrokerId> reachable) {
-        ClusterImage image = state.view();
+        PartitionsAdded change = addition(state.view(), request, reachable);
+        return decision(request.validateOnly() ? List.of() : List.of(change), new CreatePartitions.Result());
+    }
+
+    /** Places the partitions that a request adds. */
+    static PartitionsAdded addition(ClusterImage image, CreatePartitions request, Set<BrokerId> reachable) {
         ClusterImage.Topic topic = changeable(image, request.topic());
         int added = request.total() - topic.partitionCount();
         if (added == 0) {
@@ -154,9 +159,8 @@ final class TopicDecisions {
                             + request.total() + " would not be an increase");
         }
         checkPartitions(request.total());
-        PartitionsAdded change = new PartitionsAdded(
+        return new PartitionsAdded(
                 topic.id(), factorOfNew(topic), replicasOfNew(image, topic, request, added, reachable));
-        return decision(request.validateOnly() ? List.of() : List.of(change), new CreatePartitions.Result());
     }
 
     /** The factor of the first partition, or the higher factor that its move leads to. */

@@ -78,7 +78,7 @@ public final class Partition implements HostedPartition, TopicLog {
     public static Partition create(
             TopicPartition name, LogId id, Storage storage, TopicConfig config, PartitionServices services) {
         ReplicaStore store = storage.open(id, config.effectiveLog());
-        TableBudget.Share budget = services.tables().share();
+        TableBudget.Share budget = services.tables().share(name.topic());
         try {
             Observation observation = Observation.of(id, store, config, services, budget);
             observation.replica.addListener(observation.tracker);

@@ -1,19 +1,31 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.Holdings;
+import io.gokafka.broker.limit.Shortage;
 import io.gokafka.broker.limit.StateLimit;
+import io.gokafka.broker.limit.Teams;
+import io.gokafka.broker.limit.Teams.Team;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /**
  * Bounds the idempotent producers that all partitions of a broker remember. A producer counts once for each partition.
  *
  * <ul>
  *   <li>From half of the limit on, silent producers expire early.
- *   <li>At the limit, leaders refuse new producers. A further quarter is a reserve for established producers, and for partitions with few producers.
- *   <li>A follower and a replay cannot refuse. At five quarters of the limit, the largest tables forget their longest silent producers.
+ *   <li>Beyond the {@link FairShare} of a topic's team, leaders refuse new producers. A further quarter is a reserve for established producers, and for partitions with few producers.
+ *   <li>A follower and a replay cannot refuse. At five quarters of the limit, the largest tables of the largest teams forget their longest silent producers.
  * </ul>
  *
  * <p>Threading: safe for use by several threads. This object's lock comes before the lock of any table.
@@ -32,16 +44,21 @@ final class ProducerBudget {
 
     private final long max;
     private final StateLimit limit;
-    private final AtomicLong producers = new AtomicLong();
+    private final FairShare fair;
+    private final Holdings producers = new Holdings();
     private final AtomicLong retrying = new AtomicLong();
-    private final Set<ProducerTable> tables = new LinkedHashSet<>();
+
+    /** Each table with its topic. */
+    private final Map<ProducerTable, String> tables = new LinkedHashMap<>();
 
     /** By how many producers the last eviction has missed its aim. Producers with open transactions are never evicted. */
     private volatile long notEvictable;
 
-    ProducerBudget(long max) {
+    ProducerBudget(long max, FairShare fair) {
+        this.fair = fair;
         this.max = max;
-        this.limit = new StateLimit(PRODUCERS, () -> (double) producers.get() / max);
+        this.limit = new StateLimit(
+                PRODUCERS, () -> (double) producers.total() / max, () -> fair.describeLargest(producers));
     }
 
     StateLimit limit() {
@@ -49,24 +66,42 @@ final class ProducerBudget {
     }
 
     /** Counts a table's producers until {@link #remove}. The table's transactions must be restored already. */
-    synchronized void add(ProducerTable table) {
-        tables.add(table);
-        table.countIn(producers);
+    synchronized void add(ProducerTable table, String topic) {
+        tables.put(table, topic);
+        table.countIn(change -> producers.add(topic, change));
     }
 
     synchronized void remove(ProducerTable table) {
         tables.remove(table);
-        table.countIn(new AtomicLong());
+        table.countIn(_ -> {});
     }
 
-    boolean hasRoom() {
-        return producers.get() < max;
+    long count() {
+        return producers.total();
     }
 
-    /** Whether a batch may be appended although there is no {@linkplain #hasRoom room}. */
-    boolean admitsWhenFull(RecordBatch batch, ProducerTable table) {
-        boolean mayUseReserve = ProducerTable.isOfEstablishedProducer(batch) || table.size() < FEW_PRODUCERS;
-        return table.get(batch.producerId()).isPresent() || (mayUseReserve && producers.get() < max + max / 4);
+    /** Whether a batch with a producer id may be appended to a partition of a topic. Cheap for a producer that the table has. */
+    boolean admits(RecordBatch batch, ProducerTable table, String topic) {
+        return table.has(batch.producerId())
+                || shortage(topic)
+                        .map(shortage -> fitsReserve(batch, table, shortage))
+                        .orElse(true);
+    }
+
+    private boolean fitsReserve(RecordBatch batch, ProducerTable table, Shortage shortage) {
+        boolean isQuiet = table.size() < FEW_PRODUCERS && shortage.cause() != Shortage.Cause.HEAP;
+        return (isQuiet || ProducerTable.isOfEstablishedProducer(batch)) && producers.total() < max + max / 4;
+    }
+
+    private Optional<Shortage> shortage(String topic) {
+        return fair.check(topic, 1, max, producers);
+    }
+
+    /** The error is retriable, because silent producers soon make room. */
+    RequestException refusal(String topic, String what) {
+        return shortage(topic)
+                .map(shortage -> limit.refusal(ErrorCode.OVERLOADED, what, shortage, "producers"))
+                .orElseGet(() -> limit.refusal(ErrorCode.OVERLOADED, what));
     }
 
     /** How many {@link ExpiredProducers} a table may keep: an even share of a quarter of the limit. */
@@ -75,7 +110,7 @@ final class ProducerBudget {
     }
 
     boolean isHalfFull() {
-        return producers.get() >= max / 2;
+        return producers.total() >= max / 2;
     }
 
     /** Counts the entries of all {@link RefusedBatches}. */
@@ -89,32 +124,48 @@ final class ProducerBudget {
 
     /** Makes room after a table may have grown; cheap below seven eighths of the limit. The caller must hold the lock of no table. */
     void enforce(ProducerTable grown) {
-        if (producers.get() >= max - max / 8) {
+        if (producers.total() >= max - max / 8) {
             grown.forgetOutdated();
         }
         if (isOverfull()) {
             evict();
-        } else if (notEvictable > 0 && hasRoom()) {
+        } else if (notEvictable > 0 && producers.total() < max) {
             notEvictable = 0;
         }
     }
 
     private boolean isOverfull() {
-        return producers.get() - notEvictable > max + max / 4;
+        return producers.total() - notEvictable > max + max / 4;
     }
 
     private synchronized void evict() {
         if (isOverfull()) {
             long aim = max + max / 16;
-            int size = largestSize(
-                    tables.stream().mapToInt(ProducerTable::size).sorted().toArray(), aim);
-            tables.forEach(table -> table.shrinkTo(size));
-            notEvictable = Math.max(0, producers.get() - aim);
+            Collection<List<ProducerTable>> teams = tablesByTeam();
+            int perTeam = largestSize(teams.stream().mapToInt(own -> sizes(own).sum()), aim);
+            for (List<ProducerTable> own : teams) {
+                int size = largestSize(sizes(own), perTeam);
+                own.forEach(table -> table.shrinkTo(size));
+            }
+            notEvictable = Math.max(0, producers.total() - aim);
         }
     }
 
-    /** The size to which the larger tables must shrink, so that all tables together have at most {@code total} producers. */
-    private static int largestSize(int[] ascending, long total) {
+    private Collection<List<ProducerTable>> tablesByTeam() {
+        Teams teams = fair.teams();
+        Map<Team, List<ProducerTable>> byTeam = new LinkedHashMap<>();
+        tables.forEach((table, topic) ->
+                byTeam.computeIfAbsent(teams.of(topic), _ -> new ArrayList<>()).add(table));
+        return byTeam.values();
+    }
+
+    private static IntStream sizes(List<ProducerTable> some) {
+        return some.stream().mapToInt(ProducerTable::size);
+    }
+
+    /** The size to which the larger sizes must shrink, so that all sizes together are at most {@code total}. */
+    private static int largestSize(IntStream sizes, long total) {
+        int[] ascending = sizes.sorted().toArray();
         long left = total;
         for (int i = 0; i < ascending.length; i++) {
             long even = left / (ascending.length - i);

@@ -15,8 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +39,8 @@ final class ProducerTable {
 
     private final TransactionTable transactions;
 
-    /** The producers of all tables of the broker, of which this table has added {@link #counted}. */
-    private AtomicLong total = new AtomicLong();
+    /** Is told of each change of the size. The changes add up to {@link #counted}. */
+    private IntConsumer total = _ -> {};
 
     private int counted;
     private int largestSize;
@@ -57,11 +57,11 @@ final class ProducerTable {
     }
 
     /** Moves this table's producers from the present sum to another sum. */
-    synchronized void countIn(AtomicLong sum) {
-        total.addAndGet(-counted);
+    synchronized void countIn(IntConsumer sum) {
+        total.accept(-counted);
         total = sum;
         counted = producers.size();
-        total.addAndGet(counted);
+        total.accept(counted);
     }
 
     /** How many producers were added or forgotten since this table was created or restored. */
@@ -76,7 +76,7 @@ final class ProducerTable {
         }
         largestSize = Math.max(largestSize, counted);
         counted += change;
-        total.addAndGet(change);
+        total.accept(change);
         turnover += Math.abs(change);
         if (counted < largestSize / 4) {
             producers = new LinkedHashMap<>(producers); // a map never shrinks its array
@@ -186,6 +186,10 @@ final class ProducerTable {
 
     synchronized Optional<ProducerEntry> get(long producerId) {
         return Optional.ofNullable(producers.get(producerId));
+    }
+
+    synchronized boolean has(long producerId) {
+        return producers.containsKey(producerId);
     }
 
     synchronized int size() {

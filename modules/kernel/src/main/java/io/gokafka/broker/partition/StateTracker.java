@@ -58,7 +58,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     /** Creates a tracker whose tables count in no broker's budget. */
     StateTracker(PartitionLog log, SnapshotStore snapshots, InstantSource clock, SnapshotSaver saver) {
-        this(log, snapshots, clock, saver, TableBudget.unbounded().share());
+        this(log, snapshots, clock, saver, TableBudget.unbounded().share(""));
     }
 
     /** Creates a tracker, and reads the log. {@code budget} counts the sizes of the tables. */
@@ -176,9 +176,7 @@ final class StateTracker implements ObservedLog.Observer, ReplicaListener, LogVi
 
     /** Whether a producer's batch may be appended: the producer is known, has no id, or the broker has room for one more. Cheap. */
     boolean hasRoomFor(RecordBatch batch) {
-        return batch.producerId() == RecordBatch.NO_PRODUCER_ID
-                || budget.producers().hasRoom()
-                || budget.producers().admitsWhenFull(batch, producers());
+        return batch.producerId() == RecordBatch.NO_PRODUCER_ID || budget.hasRoomForProducer(batch, producers());
     }
 
     private void countTables() {

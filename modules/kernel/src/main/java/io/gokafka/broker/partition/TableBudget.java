@@ -4,9 +4,12 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.FairShares;
+import io.gokafka.broker.limit.Holdings;
 import io.gokafka.broker.limit.StateLimit;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: safe for use by several threads.
  */
 public final class TableBudget {
-    /** An aborted transaction takes 32 bytes in a snapshot. The snapshots of all partitions together may take an eighth of the heap. */
-    private static final int HEAP_FOR_AN_ABORTED = 8 * 32;
+    private static final int ABORTED_BYTES = 32;
+
+    /** The snapshots of all partitions together may take an eighth of the heap. */
+    private static final int HEAP_FOR_AN_ABORTED = 8 * ABORTED_BYTES;
 
     /** A producer takes 190 to 370 bytes, by the number of its batches. */
+    private static final int PRODUCER_BYTES = 250;
+
     private static final int HEAP_FOR_A_PRODUCER = 1_000;
 
     /** A partition with more than {@code 1 / LARGE_PART} of the broker's limit of aborted transactions is refused before the others. */
@@ -33,24 +40,38 @@ public final class TableBudget {
 
     private final long mostAborted;
 
-    private final AtomicLong aborted = new AtomicLong();
+    private final FairShare fair;
+    private final Holdings aborted = new Holdings();
     private final ProducerBudget producers;
     private final StateLimit abortedLimit;
 
-    TableBudget(long mostAborted, long mostProducers) {
+    TableBudget(long mostAborted, long mostProducers, FairShare fair) {
+        this.fair = fair;
         this.mostAborted = mostAborted;
-        this.producers = new ProducerBudget(mostProducers);
-        this.abortedLimit = new StateLimit(ABORTED, () -> (double) aborted.get() / (mostAborted - mostAborted / 4));
+        this.producers = new ProducerBudget(mostProducers, fair);
+        this.abortedLimit = new StateLimit(
+                ABORTED, () -> (double) aborted.total() / usualAborted(), () -> fair.describeLargest(aborted));
+    }
+
+    /** The last quarter of the limit is a reserve for small partitions and small teams. */
+    private long usualAborted() {
+        return mostAborted - mostAborted / 4;
     }
 
     /** The budget for a heap of this many bytes. */
-    public static TableBudget ofHeap(long bytes) {
-        return new TableBudget(bytes / HEAP_FOR_AN_ABORTED, bytes / HEAP_FOR_A_PRODUCER);
+    public static TableBudget ofHeap(long bytes, FairShares shares) {
+        TableBudget budget = new TableBudget(
+                bytes / HEAP_FOR_AN_ABORTED,
+                bytes / HEAP_FOR_A_PRODUCER,
+                shares.of(ResourceType.TOPIC).elastic());
+        shares.countHeap(() -> budget.aborted.total() * ABORTED_BYTES + budget.producers.count() * PRODUCER_BYTES);
+        return budget;
     }
 
     /** A budget without a limit for the broker. Each partition's own limits still hold. */
     public static TableBudget unbounded() {
-        return ofHeap(Long.MAX_VALUE);
+        return new TableBudget(
+                Long.MAX_VALUE / HEAP_FOR_AN_ABORTED, Long.MAX_VALUE / HEAP_FOR_A_PRODUCER, FairShare.NONE);
     }
 
     /** The limits, for the broker's status and metrics. */
@@ -72,23 +93,26 @@ public final class TableBudget {
         }
     }
 
-    /** Creates an empty share for one partition. */
-    Share share() {
-        return new Share();
+    /** Creates an empty share for one partition of a topic. */
+    Share share(String topic) {
+        return new Share(topic);
     }
 
     /** One partition's use of the budget. */
     final class Share implements AutoCloseable {
+        private final String topic;
         private volatile int ownAborted;
         private @Nullable ProducerTable ownProducers;
         private boolean isClosed;
 
-        private Share() {}
+        private Share(String topic) {
+            this.topic = topic;
+        }
 
         /** Notes how many aborted transactions the partition has. */
         synchronized void setAborted(int count) {
             if (!isClosed && count != ownAborted) {
-                aborted.addAndGet((long) count - ownAborted);
+                aborted.add(topic, (long) count - ownAborted);
                 ownAborted = count;
             }
         }
@@ -100,7 +124,7 @@ public final class TableBudget {
             }
             ownProducers = isClosed ? null : table;
             if (ownProducers != null) {
-                producers.add(ownProducers);
+                producers.add(ownProducers, topic);
             }
         }
 
@@ -109,17 +133,24 @@ public final class TableBudget {
             return producers;
         }
 
+        /** See {@link ProducerBudget#admits}. */
+        boolean hasRoomForProducer(RecordBatch batch, ProducerTable table) {
+            return producers.admits(batch, table, topic);
+        }
+
         /** Whether a transaction may begin. Any transaction may add an aborted transaction to the table. */
         boolean hasRoomForTransaction() {
             boolean isLarge = ownAborted > mostAborted / LARGE_PART;
+            boolean fitsBroker = aborted.total() < (isLarge ? usualAborted() : mostAborted);
             return ownAborted < TransactionTable.MOST_ABORTED
-                    && aborted.get() < (isLarge ? mostAborted - mostAborted / 4 : mostAborted);
+                    && (fitsBroker
+                            || fair.check(topic, 1, usualAborted(), aborted).isEmpty());
         }
 
         /** Whether the partition should get rid of its aborted transactions soon: half of its room, or of the broker's, is used. */
         boolean isShortOfRoomForAborted() {
             return ownAborted >= TransactionTable.MOST_ABORTED / 2
-                    || (ownAborted > 0 && aborted.get() >= mostAborted / 2);
+                    || (ownAborted > 0 && aborted.total() >= mostAborted / 2);
         }
 
         /** The refusal of a partition that has no room for a transaction. */
@@ -132,7 +163,7 @@ public final class TableBudget {
 
         /** The refusal of a partition that has no room for a producer. */
         RequestException refuseProducer(String partition) {
-            return producers.limit().refusal(ErrorCode.OVERLOADED, "a new producer in " + partition);
+            return producers.refusal(topic, "a new producer in " + partition);
         }
 
         /** The partition is closed, and its tables count no more. */

@@ -11,6 +11,7 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.fake.TwoTeams;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,7 @@ final class ProducerBudgetTest {
     private static final long NOW = TestBatches.TIME;
     private static final long DAY = Duration.ofDays(1).toMillis();
 
-    private final TableBudget tables = new TableBudget(8, 800);
+    private final TableBudget tables = new TableBudget(8, 800, TwoTeams.share().elastic());
     private final ProducerBudget budget = tables.producers();
 
     /** A log in which each producer has one batch. */
@@ -41,6 +42,10 @@ final class ProducerBudgetTest {
     }
 
     private StateTracker replay(ReplicaStore store) {
+        return replay("shop.events", store);
+    }
+
+    private StateTracker replay(String topic, ReplicaStore store) {
         SnapshotSaver saver = new SnapshotSaver(
                 (index, image) -> {
                     store.snapshots().store(new Snapshot(index, 1, index, List.of(), image));
@@ -49,7 +54,11 @@ final class ProducerBudgetTest {
                 () -> {},
                 Background.threads());
         return new StateTracker(
-                store.log(), store.snapshots(), InstantSource.fixed(Instant.ofEpochMilli(NOW)), saver, tables.share());
+                store.log(),
+                store.snapshots(),
+                InstantSource.fixed(Instant.ofEpochMilli(NOW)),
+                saver,
+                tables.share(topic));
     }
 
     @Test
@@ -145,5 +154,16 @@ final class ProducerBudgetTest {
         assertTrue(refused.history(TestBatches.by(999, 1, "a")).isPresent());
         refused.expire(NOW + DAY);
         assertTrue(refused.history(TestBatches.by(999, 1, "a")).isEmpty());
+    }
+
+    @Test
+    void aTeamWithManySmallTablesCostsAnotherTeamNoProducer() {
+        StateTracker bank = replay("bank.payments", logOf(150, _ -> NOW));
+        for (int i = 0; i < 60; i++) {
+            var _ = replay(logOf(30, _ -> NOW));
+        }
+        assertTrue(budget.limit().usedRatio() > 1);
+        assertEquals(150, bank.producers().size());
+        assertTrue(bank.hasRoomFor(TestBatches.by(5_000, 0, "new")));
     }
 }

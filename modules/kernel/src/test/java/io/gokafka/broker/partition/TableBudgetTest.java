@@ -16,12 +16,15 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.fake.TwoTeams;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +33,7 @@ final class TableBudgetTest {
     private static final TransactionRef REF = new TransactionRef("streams", true);
 
     private final AtomicLong numbers = new AtomicLong();
-    private final TableBudget budget = new TableBudget(8, 4);
+    private final TableBudget budget = new TableBudget(8, 4, FairShare.NONE);
     private final PartitionWorld one = partition();
     private final PartitionWorld other = partition();
     private short epoch;
@@ -156,5 +159,13 @@ final class TableBudgetTest {
         assertEquals(5, one.partition().producers().size());
         maintainAfter(Duration.ofMinutes(2));
         assertEquals(1, other.produced(TestBatches.by(5, 0, "a")));
+    }
+
+    @Test
+    void oneTeamsAbortedTransactionsInManyPartitionsStopNoOtherTeam() {
+        TableBudget shared = new TableBudget(1_000, 4, TwoTeams.share().elastic());
+        IntStream.range(0, 500).forEach(_ -> shared.share("shop.events").setAborted(2));
+        assertFalse(shared.share("shop.events").hasRoomForTransaction());
+        assertTrue(shared.share("bank.payments").hasRoomForTransaction());
     }
 }

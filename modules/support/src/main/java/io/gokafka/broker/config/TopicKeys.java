@@ -32,6 +32,14 @@ public final class TopicKeys {
             "The default replication factor of a new topic, and that of internal topics. While the cluster"
                     + " has fewer brokers, each broker has a replica.");
 
+    public static final ConfigKey<Integer> MAX_PARTITIONS_PER_BROKER = ConfigKey.integer(
+            "max-partitions-per-broker",
+            0,
+            0,
+            10_000_000,
+            "The most partitions that one broker has a replica of, without internal topics. New topics and partitions"
+                    + " beyond that are refused. 0 allows one for each 48 KiB of heap. Give all brokers the same value.");
+
     public static final ConfigKey<Integer> OFFSETS_TOPIC_PARTITIONS = ConfigKey.integer(
             "offsets-topic-partitions",
             8,
@@ -56,6 +64,7 @@ public final class TopicKeys {
                 AUTO_CREATE_TOPICS,
                 DEFAULT_PARTITIONS,
                 DEFAULT_REPLICATION_FACTOR,
+                MAX_PARTITIONS_PER_BROKER,
                 OFFSETS_TOPIC_PARTITIONS,
                 TRANSACTIONS_TOPIC_PARTITIONS);
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
 /**
  * A broker's limit of one kind of state that clients create. Tells operators how much is used, which client adds most, and what helps. The
@@ -37,12 +38,19 @@ public final class StateLimit {
 
     private final Kind kind;
     private final DoubleSupplier usedRatio;
+    private final Supplier<Optional<String>> largestTeam;
     private final FrequentClients clients = new FrequentClients();
     private final AtomicLong refusals = new AtomicLong();
     private final AtomicLong nextLog = new AtomicLong(System.nanoTime());
 
     /** {@code usedRatio} gives the use divided by the limit, and must be cheap. */
     public StateLimit(Kind kind, DoubleSupplier usedRatio) {
+        this(kind, usedRatio, Optional::empty);
+    }
+
+    /** A limit whose warning also has the sentence of {@link FairShare#describeLargest}. */
+    public StateLimit(Kind kind, DoubleSupplier usedRatio, Supplier<Optional<String>> largestTeam) {
+        this.largestTeam = largestTeam;
         this.kind = kind;
         this.usedRatio = usedRatio;
     }
@@ -76,9 +84,18 @@ public final class StateLimit {
      * @return the exception for the caller to throw
      */
     public RequestException refusal(ErrorCode code, String what) {
+        return refusal(code, what, "the memory for " + kind.entries + " is full");
+    }
+
+    /** The same with the limit and the present use, which are counted in {@code unit}. */
+    public RequestException refusal(ErrorCode code, String what, Shortage shortage, String unit) {
+        return refusal(code, what, "the memory for " + kind.entries + " is full: " + shortage.describe(unit));
+    }
+
+    /** The same with another reason, which has no full stop. */
+    public RequestException refusal(ErrorCode code, String what, String reason) {
         refusals.incrementAndGet();
-        String message =
-                "the broker refuses " + Printable.text(what) + ": the memory for " + kind.entries + " is full.";
+        String message = "the broker refuses " + Printable.text(what) + ": " + reason + ".";
         long due = nextLog.get();
         long now = System.nanoTime();
         if (now - due >= 0 && nextLog.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
@@ -104,6 +121,10 @@ public final class StateLimit {
     }
 
     private String source() {
+        return largestTeam.get().map(sentence -> " " + sentence).orElse("") + mainClient();
+    }
+
+    private String mainClient() {
         return clients.first()
                 .map(client -> " Client '" + client.id() + "' (user " + client.user() + ", last at " + client.host()
                         + ") has made " + client.entries() + " of the last " + client.outOf() + " requests for new "
@@ -112,6 +133,6 @@ public final class StateLimit {
     }
 
     private String remedy() {
-        return " " + kind.remedy + " A larger GOKAFKA_HEAP on all brokers raises the limit.";
+        return " " + kind.remedy + " An operator raises the limit by a larger GOKAFKA_HEAP on all brokers.";
     }
 }

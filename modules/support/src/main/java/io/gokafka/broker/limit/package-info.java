@@ -1,4 +1,4 @@
-/** The limits of the state that clients make a broker remember, and which clients fill that state. */
+/** The limits of the state that clients make a broker remember, which clients fill that state, and the fair share of each team. */
 @NullMarked
 package io.gokafka.broker.limit;
 

@@ -14,6 +14,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupConfigRules;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.metadata.ClusterRecord.LevelRaised;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
@@ -40,7 +41,8 @@ final class GroupConfigDecisionsTest {
         return GroupConfigDecisions.alter(
                 state,
                 new AlterGroupConfig(group, List.of(changes), false, false),
-                new GroupConfigRules(ConsumerTimes.defaults(), ShareSettings.defaults(), FeatureLevel.NEWEST));
+                new GroupConfigRules(ConsumerTimes.defaults(), ShareSettings.defaults(), FeatureLevel.NEWEST),
+                FairShare.NONE);
     }
 
     private Map<String, Map<String, String>> after(String group, Change... changes) {

@@ -42,6 +42,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -167,7 +168,7 @@ final class ClassicCoordinator {
         if (!leading) {
             var _ = operations.readUnconfirmed(state -> {
                 groups.belongTo(now);
-                state.countUnstored(groups.bytes());
+                groups.reportBytes(state.memory()::add);
                 return true;
             });
         }
@@ -268,7 +269,7 @@ final class ClassicCoordinator {
                         : result;
             } finally {
                 groups.close(live);
-                state.countUnstored(groups.bytes());
+                groups.reportBytes(state.memory()::add);
             }
         }
 
@@ -299,10 +300,12 @@ final class ClassicCoordinator {
             throw new RequestException(
                     ErrorCode.OVERLOADED, "more than " + MAX_GROUPS + " groups are at work here: try again later");
         }
-        int stored = state.groups().size();
+        long stored = state.groups().size();
+        // The live groups include the new group.
+        LongPredicate hasRoom = live -> state.memory().hasRoomForKey(name, stored + live - 1, maxGroups);
         if (state.group(name).isVoid()
-                && stored + groups.size() > maxGroups // else there is no need to count
-                && stored + groups.count(known -> state.group(known).isVoid()) > maxGroups) {
+                && !hasRoom.test(groups.size()) // else there is no need to count
+                && !hasRoom.test(groups.count(known -> state.group(known).isVoid()))) {
             throw GroupWriter.full(name, maxGroups);
         }
         state.admit(name, caller);
@@ -330,7 +333,7 @@ final class ClassicCoordinator {
 
     private List<String> due(GroupsState state) {
         groups.belongTo(leadership.get());
-        state.countUnstored(groups.bytes());
+        groups.reportBytes(state.memory()::add);
         groups.load(() -> state.groups().stream()
                 .filter(g -> g.classic().filter(c -> !c.members().isEmpty()).isPresent())
                 .map(Group::name));

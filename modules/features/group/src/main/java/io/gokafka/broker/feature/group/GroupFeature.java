@@ -5,6 +5,7 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.config.TopicKeys;
@@ -102,8 +103,8 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
                 context.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
                 new MemberTimeouts(),
                 kernel.security().authorizer());
-        StateBudget budget =
-                StateBudget.install(context, TopicNames.CONSUMER_OFFSETS, GROUPS, MemoryAccount.HEAP.partOfHeap(8));
+        StateBudget budget = StateBudget.install(
+                context, TopicNames.CONSUMER_OFFSETS, ResourceType.GROUP, GROUPS, MemoryAccount.HEAP.partOfHeap(8));
         CoordinatorRuntime<GroupCoordinator> coordinators = CoordinatorInstallation.install(
                 context,
                 services.coordinatorType(budget),

@@ -107,7 +107,7 @@ record GroupWriter(
     }
 
     private void checkRoom(GroupsState state, Group group, List<GroupRecord> changes) {
-        if (!changes.isEmpty() && group.isVoid() && state.groups().size() >= maxGroups) {
+        if (!changes.isEmpty() && group.isVoid() && !hasRoomForNew(state, group.name())) {
             throw full(group.name(), maxGroups);
         }
         if (group.hasLongName()
@@ -118,6 +118,12 @@ record GroupWriter(
                     "there is no room for more members and offsets of group " + group.name()
                             + ": its name is very long, and each record has it");
         }
+    }
+
+    /** An import may use the whole limit. */
+    private boolean hasRoomForNew(GroupsState state, String name) {
+        int count = state.groups().size();
+        return client.isEmpty() ? count < maxGroups : state.memory().hasRoomForKey(name, count, maxGroups);
     }
 
     /** Returns the bytes that the changes add. The removal of a member is never refused, although the others' assignments grow. */
@@ -154,8 +160,8 @@ record GroupWriter(
     static RequestException full(String group, int most) {
         return new RequestException(
                 ErrorCode.OVERLOADED,
-                "there is no room for group " + group + " yet: its coordinator has " + most
-                        + " groups, and more are not allowed (group-max-groups). Those without members are forgotten in"
+                "there is no room for group " + group + " yet: its coordinator may have " + most
+                        + " groups (group-max-groups), and the team has its share. Those without members are forgotten in"
                         + " the course of time, or with: gokafka groups delete");
     }
 

@@ -11,7 +11,9 @@ import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.StateBudget;
+import io.gokafka.broker.fake.TwoTeams;
 import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.limit.StateLimit;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +26,7 @@ final class GroupMemoryTest {
 
     private final GroupWorld world = new GroupWorld();
     private final StateBudget budget =
-            new StateBudget(new StateLimit.Kind("groups", "groups", "Use fewer."), 20_000, () -> 1);
+            new StateBudget(new StateLimit.Kind("groups", "groups", "Use fewer."), 20_000, () -> 1, FairShare.NONE);
 
     GroupMemoryTest() {
         world.topics.put("t", 8);
@@ -91,5 +93,16 @@ final class GroupMemoryTest {
         state.restore(state.image());
         assertTrue(replayed > 0);
         assertEquals(replayed, state.memory().bytes());
+    }
+
+    @Test
+    void aNewLeaderRefusesOnlyTheTeamThatHasFilledTheBudget() {
+        for (int i = 0; i < 200; i++) {
+            GroupWorld.result(commit("shop." + i, 0, ""));
+        }
+        world.operations.failOver(
+                new StateBudget(new StateLimit.Kind("groups", "groups", ""), 20_000, () -> 1, TwoTeams.share()));
+        GroupWorld.failure(ErrorCode.STATE_LIMIT_REACHED, commit("shop.new", 0, ""));
+        GroupWorld.result(commit("bank.ledger", 0, ""));
     }
 }

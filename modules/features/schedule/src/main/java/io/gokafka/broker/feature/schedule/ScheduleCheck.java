@@ -50,12 +50,15 @@ final class ScheduleCheck implements AppendCheck {
 
         try {
             int schedules = Decompression.withRecords(batch, rules::check);
-            if (schedules > 0
-                    && !schedulers
-                            .require(topic, partition.partition())
-                            .waiting()
-                            .admits(batch, schedules)) {
-                throw limit.refusal(ErrorCode.STATE_LIMIT_REACHED, "new keys in " + partition);
+            if (schedules > 0) {
+                schedulers
+                        .require(topic, partition.partition())
+                        .waiting()
+                        .checkRoom(batch, schedules)
+                        .ifPresent(shortage -> {
+                            throw limit.refusal(
+                                    ErrorCode.STATE_LIMIT_REACHED, "new keys in " + partition, shortage, "places");
+                        });
             }
         } catch (RequestException e) {
             if (Target.REFUSALS.contains(e.code())) {

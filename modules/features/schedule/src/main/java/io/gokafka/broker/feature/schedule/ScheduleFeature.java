@@ -7,6 +7,7 @@ import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.CancelSchedule;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.BrokerConfig;
@@ -78,7 +79,8 @@ public final class ScheduleFeature implements BrokerFeature {
         context.addJob(Worker.of("schedules", Duration.ofSeconds(1), schedulers::supervise));
         context.addStopStep(schedulers::finish);
 
-        StateLimit limit = new StateLimit(LIMIT, services.budget()::usedRatio);
+        StateLimit limit = new StateLimit(LIMIT, services.budget()::usedRatio, services.budget()::describeLargestTeam);
+        context.kernel().metadata().fairShares().countHeap(services.budget()::heapBytes);
         RecentRefusals refusals = new RecentRefusals();
         context.addLimit(limit);
         context.addAppendCheck(
@@ -105,7 +107,13 @@ public final class ScheduleFeature implements BrokerFeature {
                         DynamicSettings.topicDefaults(BrokerConfig.from(settings)),
                         context.appendChecks(),
                         settings.get(DELIVERY)),
-                new IndexBudget(maxWaiting > 0 ? maxWaiting : heap.partOfHeap(6) / IndexBudget.RECORD_BYTES),
+                new IndexBudget(
+                        maxWaiting > 0 ? maxWaiting : heap.partOfHeap(6) / IndexBudget.RECORD_BYTES,
+                        context.kernel()
+                                .metadata()
+                                .fairShares()
+                                .of(ResourceType.TOPIC)
+                                .elastic()),
                 heap.pooled("schedule-reads", heap.partOfHeap(32)),
                 heap.pooled("schedule-deliveries", heap.partOfHeap(16)),
                 heap.pooled("schedule-read-ahead", heap.partOfHeap(16)));

@@ -8,6 +8,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.extension.BrokerFeature;
@@ -24,6 +25,7 @@ import io.gokafka.broker.hosting.LocalPartitions;
 import io.gokafka.broker.http.HttpLogin;
 import io.gokafka.broker.http.HttpPort;
 import io.gokafka.broker.http.KnownHosts;
+import io.gokafka.broker.limit.FairShares;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.state.FeatureLevel;
@@ -76,7 +78,12 @@ public final class SchemaFeature implements BrokerFeature {
         public void install(FeatureContext context) {
             Kernel kernel = context.kernel();
             parser.complete(new SchemaParser(context.find(SchemaFormats.class).orElseThrow()));
-            Capacity capacity = new Capacity(settings.get(SchemaKeys.MAX_BYTES));
+            FairShares shares = kernel.metadata().fairShares();
+            Capacity capacity = new Capacity(SchemaKeys.maxBytes(settings), shares.of(ResourceType.SUBJECT));
+            // The registry has one partition, so its snapshot takes as much again.
+            shares.countHeap(() -> RegistryPartition.in(kernel.hosted())
+                    .map(registry -> 2 * registry.figures().bytes())
+                    .orElse(0L));
             int recoveries =
                     ClusterGeneration.of(kernel.directory().clusterId()).recoveries();
             Registrar registrar = new Registrar(

@@ -2,6 +2,8 @@ package io.gokafka.broker.feature.schema;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.memory.MemoryAccount;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,10 +22,16 @@ public final class SchemaKeys {
             "64MiB",
             1 << 10,
             512 << 20,
-            "The most that the schema registry holds. A schema counts with its text, and a version with about 0.3 KiB. Each replica has the registry in memory.");
+            "The most that the schema registry holds. A schema counts with its text, and a version with about 0.3 KiB. Each replica has the registry in memory. If this is unset, the registry also takes at most an eighth of the heap.");
 
     /** All keys, in the order of the reference. */
     public static final List<ConfigKey<?>> ALL = List.of(ADDRESS, MAX_BYTES);
 
     private SchemaKeys() {}
+
+    /** The limit of the registry in bytes. The default would not fit a small heap. */
+    static long maxBytes(Settings settings) {
+        long bytes = settings.get(MAX_BYTES);
+        return settings.isSet(MAX_BYTES) ? bytes : Math.min(bytes, MemoryAccount.HEAP.partOfHeap(8));
+    }
 }

@@ -17,6 +17,7 @@ import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.feature.schema.decision.Capacity;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.state.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -145,7 +146,7 @@ final class GuidsAndMetadataTest {
         refused(
                 ErrorCode.INVALID_SCHEMA,
                 () -> registry.register("s", ORDER.withMetadata(SchemaMetadata.of(Map.of("a", "x".repeat(1 << 20))))));
-        registry.capacity = new Capacity(2000);
+        registry.capacity = new Capacity(2000, FairShare.NONE);
         refused(
                 ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED,
                 () -> registry.register("s", ORDER.withMetadata(SchemaMetadata.of(Map.of("a", "x".repeat(2000))))));

@@ -27,6 +27,7 @@ import io.gokafka.broker.feature.schema.decision.Deletions;
 import io.gokafka.broker.feature.schema.decision.Queries;
 import io.gokafka.broker.feature.schema.decision.SettingsDecisions;
 import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Instant;
@@ -47,7 +48,7 @@ final class MemoryRegistry implements Registry, Requests {
     private final Deque<Runnable> beforeDecisions = new ArrayDeque<>();
     FeatureLevel level = FeatureLevel.NEWEST;
     SchemasState state = new SchemasState(() -> level);
-    Capacity capacity = new Capacity(1 << 30);
+    Capacity capacity = new Capacity(1 << 30, FairShare.NONE);
     int recoveries;
     LongSupplier nanoTime = () -> 0;
     boolean takesSnapshots = true;

@@ -27,8 +27,11 @@ import io.gokafka.api.request.SchemaDependency;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.fake.TwoTeams;
 import io.gokafka.broker.feature.schema.decision.Capacity;
 import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.Teams;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -280,7 +283,7 @@ final class RegistryDecisionsTest {
     @Test
     void aFullRegistryTakesMoreAfterAPermanentDeletion() {
         registry.register("a", avro("A"));
-        registry.capacity = new Capacity(registry.state.figures().bytes());
+        registry.capacity = new Capacity(registry.state.figures().bytes(), FairShare.NONE);
 
         assertTrue(refused(ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED, new RegisterSchema("b", avro("B")))
                 .contains("registry-max-bytes"));
@@ -348,5 +351,28 @@ final class RegistryDecisionsTest {
         RequestException refusal = assertThrows(RequestException.class, () -> registry.ask(request));
         assertEquals(code, refusal.code(), refusal.getMessage());
         return refusal.failure().message();
+    }
+
+    @Test
+    void aTeamThatFillsTheRegistryLeavesRoomForAnotherTeam() {
+        IntStream.range(0, 30).forEach(i -> registry.register("shop." + i, avro("A" + i)));
+        registry.capacity = new Capacity(registry.state.figures().bytes() * 16 / 15, TwoTeams.share());
+        registry.state.restore(registry.state.image());
+        refused(ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED, new RegisterSchema("shop.b", avro("B")));
+        assertEquals(1, registry.register("bank.b", avro("B")).version());
+    }
+
+    @Test
+    void aSchemaOfTwoTeamsCountsOnceAndStaysWithTheTeamThatKeepsIt() {
+        Teams teams = TwoTeams.share().teams();
+        registry.register("shop.a", avro("A"));
+        registry.register("bank.a", avro("A"));
+        assertEquals(
+                registry.state.figures().bytes(),
+                registry.state.use().byTeam(teams).values().stream().reduce(0L, Long::sum));
+        registry.purge("bank.a");
+        assertEquals(
+                registry.state.figures().bytes(),
+                registry.state.use().byTeam(teams).get(teams.of("shop.a")));
     }
 }

@@ -94,7 +94,7 @@ final class ShareCoordinator implements Coordinator {
         if (start < 0) {
             return List.of();
         }
-        checkRoom(states, ShareStates.weightOfNew(key.group()));
+        checkRoom(states, key.group(), ShareStates.weightOfNew(key.group()));
         return List.of(new ShareRecord.Opened(key, request.term(), start, origin(key)));
     }
 
@@ -114,17 +114,17 @@ final class ShareCoordinator implements Coordinator {
         }
     }
 
-    private static void checkRoom(ShareStates states, long added) {
-        states.checkGrowth(added);
-        checkWeight(states, added);
+    private static void checkRoom(ShareStates states, String group, long added) {
+        states.checkGrowth(group, added);
+        if (!states.hasRoom(group, added, MOST_WEIGHT)) {
+            throw full();
+        }
     }
 
-    private static void checkWeight(ShareStates states, long added) {
-        if (added > 0 && states.weight() + added > MOST_WEIGHT) {
-            throw new RequestException(
-                    ErrorCode.OVERLOADED,
-                    "the group's partition of " + TOPIC + " is full: delete share groups that are not used any more");
-        }
+    private static RequestException full() {
+        return new RequestException(
+                ErrorCode.OVERLOADED,
+                "the group's partition of " + TOPIC + " is full: delete share groups that are not used any more");
     }
 
     private Origin origin(ShareState.Key key) {
@@ -224,7 +224,7 @@ final class ShareCoordinator implements Coordinator {
             }
             added += states.find(key).isEmpty() ? ShareStates.weightOfNew(key.group()) : 0;
         }
-        checkRoom(states, added);
+        checkRoom(states, request.group(), added);
         return records;
     }
 
@@ -252,7 +252,9 @@ final class ShareCoordinator implements Coordinator {
                         }
                     }
                     states.checkImport(added);
-                    checkWeight(states, added);
+                    if (added > 0 && states.weight() + added > MOST_WEIGHT) {
+                        throw full();
+                    }
                     return records;
                 },
                 _ -> true);

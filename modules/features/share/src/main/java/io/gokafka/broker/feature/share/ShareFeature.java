@@ -6,6 +6,7 @@ import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.MeasureQueues;
 import io.gokafka.api.request.ReportStalledPartitions;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
@@ -21,6 +22,7 @@ import io.gokafka.broker.feature.contract.QueueUsage;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.hosting.InternalTopic;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.limit.StateLimit;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.Kernel;
@@ -97,15 +99,16 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
     private void install(FeatureContext context, ShareGroups groups, ShareSettings settings, int partitions) {
         Kernel kernel = context.kernel();
         CoordinatorClock clock = clocks.apply(kernel);
-        StateBudget budget =
-                StateBudget.install(context, ShareCoordinator.TOPIC, QUEUES, MemoryAccount.HEAP.partOfHeap(16));
+        StateBudget budget = StateBudget.install(
+                context, ShareCoordinator.TOPIC, ResourceType.GROUP, QUEUES, MemoryAccount.HEAP.partOfHeap(16));
         CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel, clock, budget);
         context.addInternalTopic(new InternalTopic(
                 ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.QUEUES, coordinators::open));
         ShareServices services =
                 new ShareServices(kernel, settings, clock, new ShareCoordinators(kernel, coordinators), budget);
-        ShareSessions sessions = new ShareSessions(settings.maxSessions(), services::configOf);
-        ShareQueues queues = new ShareQueues(services);
+        FairShare fair = kernel.metadata().fairShares().of(ResourceType.GROUP).ignoringHeap();
+        ShareSessions sessions = new ShareSessions(settings.maxSessions(), fair, services::configOf);
+        ShareQueues queues = new ShareQueues(services, fair);
         QueueMeter meter = new QueueMeter(services, queues);
         ShareOffsets offsets = new ShareOffsets(services, groups, meter);
         ShareUpkeep upkeep = new ShareUpkeep(services, coordinators, meter);
@@ -121,7 +124,7 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
                 ReportStalledPartitions.class,
                 (request, _) -> groups.reportStalled(request.group(), request.partitions())
                         .thenApply(_ -> new ReportStalledPartitions.Result()));
-        groups.beforeCreation((group, client) -> budget.admit("share group '" + group + "'", client));
+        groups.beforeCreation((group, client) -> budget.admit("share group", group, client));
         groups.beforeDeletion(offsets::deleteAll);
 
         context.addJob(Worker.of("share-locks", TICK_INTERVAL, () -> {

@@ -10,6 +10,8 @@ import io.gokafka.api.request.OpenShareState;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.Holdings;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger;
@@ -41,11 +43,14 @@ final class ShareQueues {
     private static final Logger LOG = System.getLogger(ShareQueues.class.getName());
 
     private final ShareServices services;
+    private final FairShare fair;
+    private final Holdings queuesByGroup = new Holdings();
     private final Map<ShareState.Key, CompletableFuture<ShareQueue>> queues = new ConcurrentHashMap<>();
     private final Map<Integer, StateWriter> writers = new ConcurrentHashMap<>();
     private final Semaphore loads = new Semaphore(MOST_LOADS);
 
-    ShareQueues(ShareServices services) {
+    ShareQueues(ShareServices services, FairShare fair) {
+        this.fair = fair;
         this.services = services;
     }
 
@@ -91,12 +96,13 @@ final class ShareQueues {
             boolean mayCreate,
             Function<ShareQueue, CompletableFuture<ShareQueue>> ifLoadedEarlier) {
         LocalPartition hosted = services.led(key.topicId(), key.partition());
-        if (queues.size() >= MOST_QUEUES && !queues.containsKey(key)) {
-            throw new RequestException(
-                    ErrorCode.OVERLOADED,
-                    "this broker serves " + MOST_QUEUES
-                            + " partitions of share groups, the most that it can; add brokers");
-        }
+        fair.check(key.group(), queues.containsKey(key) ? 0 : 1, MOST_QUEUES, queuesByGroup)
+                .ifPresent(shortage -> {
+                    throw new RequestException(
+                            ErrorCode.OVERLOADED,
+                            shortage.describe("partitions of share groups on this broker")
+                                    + ": close consumers, or add brokers");
+                });
         // Taken now: records that are produced during the load come after the member's first fetch.
         long latest = hosted.reader()
                 .end(services.settings().configOf(services.image(), key.group()).isolation());
@@ -104,6 +110,7 @@ final class ShareQueues {
         AtomicBoolean isMine = new AtomicBoolean();
         CompletableFuture<ShareQueue> present = queues.compute(key, (_, known) -> {
             isMine.set(known == null || isOver(known));
+            queuesByGroup.add(key.group(), known == null ? 1 : 0);
             return isMine.get() ? load : known;
         });
         if (!isMine.get()) {
@@ -232,6 +239,10 @@ final class ShareQueues {
             ranges += queue.look(SharePartition::ranges);
         }
         services.countRanges(ranges);
-        queues.values().removeIf(ShareQueues::isOver);
+        queues.forEach((key, queue) -> {
+            if (isOver(queue) && queues.remove(key, queue)) {
+                queuesByGroup.add(key.group(), -1);
+            }
+        });
     }
 }

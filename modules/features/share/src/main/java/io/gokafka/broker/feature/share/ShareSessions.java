@@ -6,6 +6,8 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.Holdings;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,19 +36,21 @@ final class ShareSessions {
     record Step(ShareSession session, List<ShareSession.Entry> entries) {}
 
     private final int maxSessions;
+    private final FairShare fair;
     private final Function<String, Supplier<ShareGroupConfig>> configs;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<ShareSession.Id, ShareSession> sessions = new LinkedHashMap<>();
-    private int partitions;
-    private volatile int count;
+    private final Holdings sessionsByGroup = new Holdings();
+    private final Holdings partitions = new Holdings();
 
-    ShareSessions(int maxSessions, Function<String, Supplier<ShareGroupConfig>> configs) {
+    ShareSessions(int maxSessions, FairShare fair, Function<String, Supplier<ShareGroupConfig>> configs) {
         this.maxSessions = maxSessions;
+        this.fair = fair;
         this.configs = configs;
     }
 
     int count() {
-        return count;
+        return (int) sessionsByGroup.total();
     }
 
     /**
@@ -71,11 +75,12 @@ final class ShareSessions {
             }
             Map<SharedPartition, ShareSession.Entry> entries = session.partitions();
             checkPartitions(
+                    id,
                     added.stream().filter(name -> !entries.containsKey(name)).count());
-            partitions -= entries.size();
+            long before = entries.size();
             added.forEach(name -> entries.computeIfAbsent(name, ShareSession.Entry::new));
             forgotten.forEach(entries::remove);
-            partitions += entries.size();
+            partitions.add(id.group(), entries.size() - before);
             session.advance(nanos);
             return new Step(session, List.copyOf(entries.values()));
         } finally {
@@ -86,29 +91,29 @@ final class ShareSessions {
     /** As in Kafka, the member keeps the records that it holds when a new session replaces its old one. */
     private ShareSession open(ShareSession.Id id, String remote, int added) {
         ShareSession old = sessions.get(id);
-        if (old == null && sessions.size() >= maxSessions) {
-            throw new RequestException(
-                    ErrorCode.SHARE_SESSION_LIMIT_REACHED,
-                    "this broker has " + maxSessions
-                            + " share sessions: close consumers, or raise group-share-max-sessions");
-        }
-        checkPartitions(added - (old == null ? 0L : old.partitions().size()));
+        fair.check(id.group(), old == null ? 1 : 0, maxSessions, sessionsByGroup)
+                .ifPresent(shortage -> {
+                    throw new RequestException(
+                            ErrorCode.SHARE_SESSION_LIMIT_REACHED,
+                            shortage.describe("share sessions of this broker")
+                                    + ": close consumers, or raise group-share-max-sessions");
+                });
+        checkPartitions(id, added - (old == null ? 0L : old.partitions().size()));
         if (old != null) {
             remove(old);
         }
         ShareSession session = new ShareSession(id, remote, configs.apply(id.group()));
         sessions.put(id, session);
-        count = sessions.size();
+        sessionsByGroup.add(id.group(), 1);
         return session;
     }
 
-    private void checkPartitions(long added) {
-        if (partitions + added > MOST_PARTITIONS) {
+    private void checkPartitions(ShareSession.Id id, long added) {
+        fair.check(id.group(), added, MOST_PARTITIONS, partitions).ifPresent(shortage -> {
             throw new RequestException(
                     ErrorCode.SHARE_SESSION_LIMIT_REACHED,
-                    "the share sessions of this broker would have more than " + MOST_PARTITIONS
-                            + " partitions: close consumers");
-        }
+                    shortage.describe("partitions in the share sessions of this broker") + ": close consumers");
+        });
     }
 
     private ShareSession find(ShareSession.Id id, int epoch) {
@@ -129,8 +134,8 @@ final class ShareSessions {
 
     private void remove(ShareSession session) {
         sessions.remove(session.id());
-        count = sessions.size();
-        partitions -= session.partitions().size();
+        sessionsByGroup.add(session.id().group(), -1);
+        partitions.add(session.id().group(), -session.partitions().size());
         session.close();
     }
 

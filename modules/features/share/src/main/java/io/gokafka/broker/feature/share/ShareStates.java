@@ -46,8 +46,6 @@ final class ShareStates implements BudgetedState {
     /** The source of epochs and versions. It outlives deleted groups, so no epoch comes twice. */
     private long counter;
 
-    private long weight;
-
     ShareStates(Supplier<FeatureLevel> level) {
         this(level, StateBudget.unbounded());
     }
@@ -63,8 +61,8 @@ final class ShareStates implements BudgetedState {
     }
 
     /** Lets the {@link #weight} grow; see {@link StateBudget.Share#checkGrowth}. */
-    void checkGrowth(long addedWeight) {
-        memory.checkGrowth(addedWeight * BYTES_PER_WEIGHT, () -> "a share group");
+    void checkGrowth(String group, long addedWeight) {
+        memory.checkGrowth("share group", group, addedWeight * BYTES_PER_WEIGHT);
     }
 
     /** The same for a restore or a link; see {@link StateBudget.Share#checkImport}. */
@@ -72,8 +70,13 @@ final class ShareStates implements BudgetedState {
         memory.checkImport(addedWeight * BYTES_PER_WEIGHT, () -> "a share group");
     }
 
-    private void countMemory() {
-        memory.add(weight * BYTES_PER_WEIGHT - memory.bytes());
+    /** Whether a group's team may add so much to the {@link #weight}, which may reach {@code maxWeight}. */
+    boolean hasRoom(String group, long addedWeight, long maxWeight) {
+        return memory.hasRoomForBytes(group, addedWeight * BYTES_PER_WEIGHT, maxWeight * BYTES_PER_WEIGHT);
+    }
+
+    private void addWeight(StoredShare share, long change) {
+        memory.add(share.key().group(), change * BYTES_PER_WEIGHT);
     }
 
     @Override
@@ -83,7 +86,7 @@ final class ShareStates implements BudgetedState {
 
     /** The number of states and of their ranges: a measure of the memory. */
     long weight() {
-        return weight;
+        return memory.bytes() / BYTES_PER_WEIGHT;
     }
 
     Set<String> groups() {
@@ -116,7 +119,6 @@ final class ShareStates implements BudgetedState {
     @Override
     public void replay(Record record) {
         apply(ShareCodec.decode(record.key(), record.value()));
-        countMemory();
     }
 
     void apply(ShareRecord record) {
@@ -132,9 +134,9 @@ final class ShareStates implements BudgetedState {
             }
             case ShareRecord.Written(Write write) ->
                 find(write.key()).ifPresent(share -> {
-                    weight -= share.ranges();
+                    long before = share.ranges();
                     share.merge(write);
-                    weight += share.ranges();
+                    addWeight(share, share.ranges() - before);
                 });
             case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> begin(key, start, origin);
             case ShareRecord.Imported(ShareState state, Origin origin) -> replace(state, origin);
@@ -180,7 +182,7 @@ final class ShareStates implements BudgetedState {
         Group group = groups.computeIfAbsent(share.key().group(), _ -> new Group());
         group.version = version;
         StoredShare replaced = group.shares.put(share.key(), share);
-        weight += weightOf(share) - (replaced == null ? 0 : weightOf(replaced));
+        addWeight(share, weightOf(share) - (replaced == null ? 0 : weightOf(replaced)));
     }
 
     private void delete(String name, Predicate<ShareState.Key> applies) {
@@ -191,7 +193,7 @@ final class ShareStates implements BudgetedState {
         for (StoredShare share : List.copyOf(group.shares.values())) {
             if (applies.test(share.key())) {
                 group.shares.remove(share.key());
-                weight -= weightOf(share);
+                addWeight(share, -weightOf(share));
             }
         }
         if (group.shares.isEmpty()) {
@@ -226,8 +228,7 @@ final class ShareStates implements BudgetedState {
     public void restore(byte[] image) {
         groups.clear();
         counter = 0;
-        weight = 0;
-        countMemory();
+        memory.clear();
         if (image.length == 0) {
             return;
         }
@@ -246,6 +247,5 @@ final class ShareStates implements BudgetedState {
             }
         }
         in.end();
-        countMemory();
     }
 }

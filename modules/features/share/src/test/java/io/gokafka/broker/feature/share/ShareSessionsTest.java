@@ -9,8 +9,11 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SharedPartition;
+import io.gokafka.broker.fake.TwoTeams;
+import io.gokafka.broker.limit.FairShare;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +23,7 @@ final class ShareSessionsTest {
     private static final SharedPartition SECOND = new SharedPartition("jobs", 1);
 
     private final ShareSessions sessions =
-            new ShareSessions(2, _ -> () -> Moments.config(5, 100, Duration.ZERO, false));
+            new ShareSessions(2, FairShare.NONE, _ -> () -> Moments.config(5, 100, Duration.ZERO, false));
 
     @Test
     void eachEpochIsUsedOnce() {
@@ -95,5 +98,17 @@ final class ShareSessionsTest {
 
     private static ShareSession.Id id(String member) {
         return new ShareSession.Id("workers", member);
+    }
+
+    @Test
+    void theLastSessionIsForATeamWithoutSessions() {
+        ShareSessions shared =
+                new ShareSessions(2, TwoTeams.share(), _ -> () -> Moments.config(5, 100, Duration.ZERO, false));
+        Consumer<String> open =
+                group -> shared.step(new ShareSession.Id(group, "member"), 0, "here", List.of(FIRST), List.of(), 0);
+        open.accept("shop.a");
+        assertThrows(RequestException.class, () -> open.accept("shop.b"));
+        open.accept("bank.a");
+        assertEquals(2, shared.count());
     }
 }

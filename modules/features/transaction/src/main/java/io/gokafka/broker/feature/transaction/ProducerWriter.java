@@ -61,11 +61,14 @@ record ProducerWriter(Decider<TransactionsState> decider, Ends ends, int maxIds,
 
     private <T> CoordinatorResult<T> store(TransactionsState state, TransactionalProducer changed, T answer) {
         if (state.producer(changed.transactionalId()).isEmpty()
-                && state.producers().size() >= maxIds) {
+                && !state.memory()
+                        .hasRoomForKey(
+                                changed.transactionalId(), state.producers().size(), maxIds)) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
-                    "there is no room for one more transactional id yet: its coordinator has " + maxIds
-                            + " (transaction-max-ids); unused ones are forgotten in time (transactional-id-expiration)");
+                    "there is no room for one more transactional id yet: its coordinator may have " + maxIds
+                            + " (transaction-max-ids), and the team has its share;"
+                            + " unused ones are forgotten in time (transactional-id-expiration)");
         }
         checkMemory(state, changed);
         return CoordinatorResult.deferred(List.of(ProducerCodec.encode(changed)), () -> {
@@ -76,10 +79,10 @@ record ProducerWriter(Decider<TransactionsState> decider, Ends ends, int maxIds,
 
     /** The end of a transaction adds no memory, so an open transaction can always end. */
     private void checkMemory(TransactionsState state, TransactionalProducer changed) {
-        Supplier<String> key = () -> "transactional id '" + changed.transactionalId() + "'";
-        if (state.producer(changed.transactionalId()).isEmpty()) {
-            state.memory().budget().admit(key.get(), client);
+        String id = changed.transactionalId();
+        if (state.producer(id).isEmpty()) {
+            state.memory().budget().admit("transactional id", id, client);
         }
-        state.memory().checkGrowth(state.growthBy(changed), key);
+        state.memory().checkGrowth("transactional id", id, state.growthBy(changed));
     }
 }

@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.transaction;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.TopicKeys;
 import io.gokafka.broker.coordinator.CoordinatorClock;
@@ -93,8 +94,8 @@ public record TransactionFeature(Function<Kernel, CoordinatorClock> clocks) impl
                 () -> metadata.image().level(),
                 new MarkerSender(markers),
                 isFromBeforeRecovery);
-        StateBudget budget =
-                StateBudget.install(context, TransactionsState.TOPIC, IDS, MemoryAccount.HEAP.partOfHeap(8));
+        StateBudget budget = StateBudget.install(
+                context, TransactionsState.TOPIC, ResourceType.TRANSACTIONAL_ID, IDS, MemoryAccount.HEAP.partOfHeap(8));
         CoordinatorRuntime<TransactionCoordinator> coordinators = CoordinatorInstallation.install(
                 context, services.coordinatorType(budget), partitions, FeatureLevel.TRANSACTIONS);
         new TransactionHandlers(kernel, coordinators, markers).addTo(context.requests());

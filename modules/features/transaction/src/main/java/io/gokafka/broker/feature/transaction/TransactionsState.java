@@ -113,7 +113,7 @@ public final class TransactionsState implements BudgetedState {
     /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the image. */
     @Override
     public void restore(byte[] image) {
-        memory.add(-memory.bytes());
+        memory.clear();
         producers.clear();
         open.clear();
         commits++;
@@ -158,14 +158,14 @@ public final class TransactionsState implements BudgetedState {
     private void apply(byte[] key, byte @Nullable [] value) {
         String id = ProducerCodec.id(key);
         if (value == null) {
-            memory.add(-bytesOf(producers.remove(id)));
+            memory.add(id, -bytesOf(producers.remove(id)));
             open.remove(id);
             return;
         }
         // The map keeps its first key, so the new value shares that text.
         TransactionalProducer producer = ProducerCodec.decode(
                 producer(id).map(TransactionalProducer::transactionalId).orElse(id), value);
-        memory.add(growthBy(producer));
+        memory.add(id, growthBy(producer));
         producers.put(id, producer);
         if (producer.state() == TransactionState.COMMITTING) {
             commits++;

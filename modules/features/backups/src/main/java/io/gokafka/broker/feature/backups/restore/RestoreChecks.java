@@ -88,6 +88,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         checkExisting(plan, notes);
         checkTiering(plan);
         checkRoom(checkTopics(plan));
+        checkPartitions(plan);
         checkObjects(plan, archive, notes);
         StoreChecks.requireShared(
                 cluster(),
@@ -268,6 +269,21 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
             size = new Size(size.once() + bytes, size.replicated() + bytes * trial.replicationFactor());
         }
         return size;
+    }
+
+    /** A replaced topic gives its replicas back. */
+    private void checkPartitions(RestorePlan plan) {
+        ClusterImage image = cluster().image();
+        long added = 0;
+        for (Point.Topic topic : plan.topics()) {
+            CreateTopic wanted = plan.creation(topic, image, ownStore.exists());
+            added += (long) wanted.partitions() * plan.replicasOf(topic, image);
+            added -= image.topic(wanted.name()).stream()
+                    .flatMap(replaced -> replaced.replicas().stream())
+                    .mapToLong(List::size)
+                    .sum();
+        }
+        cluster().kernel().metadata().checkRoomForReplicas(added);
     }
 
     /** A broker keeps at most one replica of each partition. A broker that does not tell its space may have enough. */

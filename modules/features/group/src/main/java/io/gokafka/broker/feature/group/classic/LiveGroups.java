@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,9 +23,11 @@ public final class LiveGroups {
     /** Groups to look at soon, and whether their members shall join again. */
     private final Map<String, Boolean> marked = new HashMap<>();
 
+    /** By how many bytes each group has grown since the last report. */
+    private Map<String, Long> unreported = new HashMap<>();
+
     private int leadership = -1;
     private boolean isLoaded;
-    private long bytes;
 
     /** None are known at first. */
     public LiveGroups(ClassicRules rules) {
@@ -36,8 +39,8 @@ public final class LiveGroups {
         if (leadership != current) {
             leadership = current;
             isLoaded = false;
+            groups.values().forEach(entry -> resize(entry, 0));
             groups.clear();
-            bytes = 0;
             marked.clear();
         }
     }
@@ -75,9 +78,7 @@ public final class LiveGroups {
         Entry entry = groups.get(group.name());
         if (entry != null && entry.group == group) {
             entry.wakeAt = new Overdue(group).next();
-            bytes -= entry.bytes;
-            entry.bytes = ClassicHeapSize.of(group);
-            bytes += entry.bytes;
+            resize(entry, ClassicHeapSize.of(group));
         }
     }
 
@@ -115,15 +116,25 @@ public final class LiveGroups {
         return List.copyOf(groups.keySet());
     }
 
-    /** The estimated heap of the known groups. */
-    public long bytes() {
-        return bytes;
+    /** Tells by how many bytes the estimated heap of each group has changed since the last call. */
+    public void reportBytes(ObjLongConsumer<String> changes) {
+        if (!unreported.isEmpty()) {
+            unreported.forEach(changes::accept);
+            unreported = new HashMap<>(); // a cleared map would keep its largest size
+        }
+    }
+
+    private void resize(Entry entry, long bytes) {
+        if (bytes != entry.bytes) {
+            unreported.merge(entry.group.name(), bytes - entry.bytes, Long::sum);
+            entry.bytes = bytes;
+        }
     }
 
     private @Nullable Entry remove(String name) {
         Entry gone = groups.remove(name);
         if (gone != null) {
-            bytes -= gone.bytes;
+            resize(gone, 0);
         }
         return gone;
     }

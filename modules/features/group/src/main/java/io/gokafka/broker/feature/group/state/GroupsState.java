@@ -53,8 +53,6 @@ public final class GroupsState implements BudgetedState {
     /** See {@link Group#excess}; of all groups. */
     private long excess;
 
-    private long unstoredBytes;
-
     /** Without groups, in a cluster whose brokers know nothing of levels. */
     public GroupsState() {
         this(() -> FeatureLevel.BASE);
@@ -83,19 +81,13 @@ public final class GroupsState implements BudgetedState {
     /** Lets a client use a group. Throws as {@link StateBudget#admit} when the group is new. */
     public void admit(String group, RequestContext client) {
         if (!groups.containsKey(group)) {
-            memory.budget().admit("group '" + group + "'", client);
+            memory.budget().admit("group", group, client);
         }
     }
 
     /** See {@link StateBudget.Share#checkGrowth}. */
     public void checkGrowth(String group, long bytes) {
-        memory.checkGrowth(bytes, () -> "group '" + group + "'");
-    }
-
-    /** Notes how many bytes the leader holds for these groups beside this state. */
-    public void countUnstored(long bytes) {
-        memory.add(bytes - unstoredBytes);
-        unstoredBytes = bytes;
+        memory.checkGrowth("group", group, bytes);
     }
 
     @Override
@@ -147,7 +139,7 @@ public final class GroupsState implements BudgetedState {
         } catch (RuntimeException e) {
             throw new IllegalStateException("cannot read the image of the groups", e);
         }
-        groups.values().forEach(group -> memory.add(-group.bytes()));
+        groups.values().forEach(group -> memory.add(group.name(), -group.bytes()));
         groups.clear();
         waiting.clear();
         excess = 0;
@@ -185,7 +177,7 @@ public final class GroupsState implements BudgetedState {
         Set<Long> producers = group.pending().producersOf(change);
         long bytesBefore = group.bytes();
         group.apply(compact(group, change));
-        memory.add(group.bytes() - bytesBefore);
+        memory.add(group.name(), group.bytes() - bytesBefore);
         producers.forEach(producer -> noteWaiting(group, producer));
         excess += group.excess();
         if (group.isVoid()) {

@@ -1,5 +1,9 @@
 package io.gokafka.broker.feature.schedule.index;
 
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.Holdings;
+import io.gokafka.broker.limit.Shortage;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -12,26 +16,41 @@ public final class IndexBudget {
     private static final int MIN_MARGIN = 200;
 
     private final long limit;
+    private final FairShare fair;
     private final AtomicLong inMemory = new AtomicLong();
-    private final AtomicLong elsewhere = new AtomicLong();
+    private final Holdings waiting = new Holdings();
     private final AtomicInteger partitions = new AtomicInteger();
 
     /** A budget for a number of records. */
-    public IndexBudget(long limit) {
+    public IndexBudget(long limit, FairShare fair) {
+        this.fair = fair;
         this.limit = limit;
     }
 
     /** The waiting records divided by the limit. */
     public double usedRatio() {
-        return (double) (inMemory.get() + elsewhere.get()) / limit;
+        return (double) waiting.total() / limit;
     }
 
-    boolean admits(long newKeys) {
-        return inMemory.get() + elsewhere.get() + newKeys <= limit;
+    /** The bytes that the indexes take. */
+    public long heapBytes() {
+        return inMemory.get() * RECORD_BYTES;
     }
 
-    boolean admitsInMargin(long newKeys) {
-        return admits(newKeys - margin());
+    /** See {@link FairShare#describeLargest}. */
+    public Optional<String> describeLargestTeam() {
+        return fair.describeLargest(waiting);
+    }
+
+    /** Empty when the topic's team has room for the new keys. */
+    Optional<Shortage> check(String topic, long newKeys) {
+        return fair.check(topic, newKeys, limit, waiting);
+    }
+
+    boolean admitsInMargin(String topic, long newKeys) {
+        return fair.ignoringHeap()
+                .check(topic, newKeys, limit + margin(), waiting)
+                .isEmpty();
     }
 
     private long margin() {
@@ -43,20 +62,25 @@ public final class IndexBudget {
         return limit - inMemory.get() >= Math.min(records, limit / 2);
     }
 
-    Share open() {
+    Share open(String topic) {
         partitions.incrementAndGet();
-        return new Share();
+        return new Share(topic);
     }
 
     /** The part of one partition. For one thread at a time. */
     final class Share {
+        private final String topic;
         private long ownInMemory;
         private long ownElsewhere;
+
+        private Share(String topic) {
+            this.topic = topic;
+        }
 
         /** Notes the records in the index, and the records that will enter the index later. */
         void set(long indexed, long notIndexed) {
             inMemory.addAndGet(indexed - ownInMemory);
-            elsewhere.addAndGet(notIndexed - ownElsewhere);
+            waiting.add(topic, indexed + notIndexed - ownInMemory - ownElsewhere);
             ownInMemory = indexed;
             ownElsewhere = notIndexed;
         }

@@ -53,7 +53,7 @@ final class IndexUpdater {
         this.log = log;
         this.reader = log.log().reader();
         this.budget = budget;
-        this.share = budget.open();
+        this.share = budget.open(log.log().name().topic());
     }
 
     ScheduleIndex index() {

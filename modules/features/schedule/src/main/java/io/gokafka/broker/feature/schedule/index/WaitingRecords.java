@@ -6,6 +6,7 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.limit.Shortage;
 import io.gokafka.broker.partition.Decompression;
 import io.gokafka.broker.partition.PartitionReader;
 import java.nio.ByteBuffer;
@@ -58,6 +59,7 @@ public final class WaitingRecords implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock(true);
     private final PartitionReader reader;
+    private final String topic;
     private final IndexBudget budget;
     private final IndexUpdater updater;
     private volatile Summary summary = new Summary(0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 0);
@@ -66,6 +68,7 @@ public final class WaitingRecords implements AutoCloseable {
     /** Reads nothing yet. */
     public WaitingRecords(ScheduleLog log, IndexBudget budget) {
         this.reader = log.log().reader();
+        this.topic = log.log().name().topic();
         this.budget = budget;
         this.updater = new IndexUpdater(log, budget);
     }
@@ -111,17 +114,17 @@ public final class WaitingRecords implements AutoCloseable {
     }
 
     /**
-     * Whether the broker has room for a batch with a number of schedules. Blocks only near the limit. A batch is refused as a whole, so new keys beside a
+     * Empty when the topic's team has room for a batch with a number of schedules. Blocks only near the limit. A batch is refused as a whole, so new keys beside a
      * cancellation may use the budget's margin.
      */
-    public boolean admits(RecordBatch batch, int schedules) throws InterruptedException {
+    public Optional<Shortage> checkRoom(RecordBatch batch, int schedules) throws InterruptedException {
         long unread = Math.max(0, reader.highWatermark() - summary.readTo());
-        if (budget.admits(unread + schedules)) {
-            return true;
+        if (budget.check(topic, unread + schedules).isEmpty()) {
+            return Optional.empty();
         }
         Growth growth = current(_ -> Decompression.withRecords(batch, this::growthBy));
         long added = growth.keys();
-        return added <= 0 || budget.admits(added) || (growth.cancels() && budget.admitsInMargin(added));
+        return growth.cancels() && budget.admitsInMargin(topic, added) ? Optional.empty() : budget.check(topic, added);
     }
 
     private record Growth(long keys, boolean cancels) {}

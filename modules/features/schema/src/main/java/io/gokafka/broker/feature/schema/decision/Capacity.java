@@ -3,21 +3,27 @@ package io.gokafka.broker.feature.schema.decision;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.schema.state.SchemasState;
+import io.gokafka.broker.limit.FairShare;
 
 /**
  * The bound of the registry. Each replica has the whole registry in memory.
  *
  * @param maxBytes the setting {@code registry-max-bytes}
+ * @param fair divides the bytes among the teams of the subjects
  */
-public record Capacity(long maxBytes) {
-    void check(SchemasState state, long addedBytes) {
-        long bytes = state.figures().bytes();
-        if (bytes + addedBytes > maxBytes) {
+public record Capacity(long maxBytes, FairShare fair) {
+    /** For an import, which brings the subjects in another order than their teams have registered them. */
+    Capacity undivided() {
+        return new Capacity(maxBytes, FairShare.NONE);
+    }
+
+    void check(SchemasState state, String subject, long addedBytes) {
+        fair.check(subject, addedBytes, maxBytes, state.use()).ifPresent(shortage -> {
             throw new RequestException(
                     ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED,
-                    "the registry is full: it holds " + bytes + " bytes, the change needs " + addedBytes
-                            + ", and registry-max-bytes is " + maxBytes
-                            + ". Delete versions permanently, or raise the setting on all brokers");
-        }
+                    "the registry is full: the change needs " + addedBytes + " bytes, but "
+                            + shortage.describe("bytes (registry-max-bytes)")
+                            + ". Delete versions permanently, or have an operator raise the setting on all brokers");
+        });
     }
 }

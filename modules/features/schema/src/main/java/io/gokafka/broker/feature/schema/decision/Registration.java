@@ -115,7 +115,7 @@ public record Registration(
                     + " lacks this GUID or this metadata here: to add both, set the mode IMPORT for "
                     + Subjects.text(request.subject()));
         }
-        capacity.check(state, entry.bytes());
+        checkRoom(state, entry.bytes());
         return SchemaCodec.decision(entry.records(), done);
     }
 
@@ -204,7 +204,7 @@ public record Registration(
 
     private Decision<Outcome> add(SchemasState state, SchemaEntry entry, int version, List<SchemaRecord> first) {
         String subject = request.subject();
-        capacity.check(state, StoredSchema.bytesOf(subject) + entry.bytes());
+        checkRoom(state, StoredSchema.bytesOf(subject) + entry.bytes());
         List<SchemaRecord> records = new ArrayList<>(first);
         records.addAll(entry.records());
         records.add(new SchemaRecord.VersionAdded(subject, version, entry.id(), now));
@@ -213,5 +213,11 @@ public record Registration(
 
     static RequestException notPermitted(String message) {
         return new RequestException(ErrorCode.SCHEMA_CHANGE_NOT_PERMITTED, message);
+    }
+
+    /** Only an administrator, a link or a restore may choose the id. */
+    private void checkRoom(SchemasState state, long addedBytes) {
+        Capacity room = request.id() == 0 ? capacity : capacity.undivided();
+        room.check(state, request.subject(), addedBytes);
     }
 }

@@ -73,7 +73,11 @@ public final class SettingsDecisions {
                 ? state.settings(subject).mode()
                 : there.mode();
         return change(
-                state, subject, new SchemaSettings(there.compatibility(), there.normalize(), mode), capacity, true);
+                state,
+                subject,
+                new SchemaSettings(there.compatibility(), there.normalize(), mode),
+                capacity.undivided(),
+                true);
     }
 
     private static boolean hasSchemas(SchemasState state, String subject) {
@@ -90,7 +94,7 @@ public final class SettingsDecisions {
         }
         if (!subject.equals(SchemaSettings.REGISTRY) && before.equals(SchemaSettings.NONE)) {
             Subjects.checkName(subject);
-            capacity.check(state, StoredSchema.bytesOf(subject));
+            capacity.check(state, subject, StoredSchema.bytesOf(subject));
         }
         return SchemaCodec.decision(List.of(new SchemaRecord.SettingsChanged(subject, after)), answer);
     }

@@ -7,8 +7,11 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
+import io.gokafka.broker.limit.Holdings;
+import io.gokafka.broker.limit.Use;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,6 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -51,6 +55,7 @@ public final class SchemasState implements ReplicatedState {
     private final Set<UUID> unpublishedGuids = new HashSet<>();
     private final Map<UUID, List<Integer>> publishedGuids = new ConcurrentHashMap<>();
     private final Supplier<FeatureLevel> level;
+    private final Holdings bytesBySubject = new Holdings();
     private SchemaIds ids = new SchemaIds();
     private int versionCount;
     private long bytes;
@@ -106,6 +111,11 @@ public final class SchemasState implements ReplicatedState {
     /** How much the registry holds. */
     public Figures figures() {
         return new Figures(subjects.size(), versionCount, ids.count(), bytes);
+    }
+
+    /** The bytes of {@link #figures}, by team. A schema of several subjects counts for the first of those subjects by name. */
+    public Use use() {
+        return Use.of(bytes, bytesBySubject::byTeam);
     }
 
     /** A schema as of the last {@link #publish}. For any thread; never waits. */
@@ -182,6 +192,8 @@ public final class SchemasState implements ReplicatedState {
     private void importGuid(SchemaRecord.GuidImported imported) {
         StoredSchema schema = ids.importGuid(imported.id(), imported.guid(), imported.metadata());
         bytes += StoredSchema.bytesOf(imported.metadata());
+        firstSubjectOf(schema.id())
+                .ifPresent(subject -> bytesBySubject.add(subject, StoredSchema.bytesOf(imported.metadata())));
         unpublishedGuids.add(imported.guid());
         for (SchemaVersion old : List.copyOf(versionsOf(schema.id()))) {
             put(
@@ -196,9 +208,33 @@ public final class SchemasState implements ReplicatedState {
         if (subject.versions().containsKey(added.version())) {
             throw new IllegalStateException("a record adds version " + added.version() + " of a subject a second time");
         }
+        Optional<String> firstBefore = firstSubjectOf(schema.id());
         put(subject, schema.asVersion(added.subject(), added.version(), false, added.registeredAt()));
         versionCount++;
-        bytes += StoredSchema.bytesOf(added.subject());
+        count(added.subject(), 1);
+        recount(schema, firstBefore);
+    }
+
+    /** Counts the versions or the settings that a subject has gained. */
+    private void count(String subject, int change) {
+        long added = change * StoredSchema.bytesOf(subject);
+        bytes += added;
+        bytesBySubject.add(subject, added);
+    }
+
+    /** Moves a schema's bytes to the subject that is its first subject now. */
+    private void recount(StoredSchema schema, Optional<String> firstBefore) {
+        Optional<String> first = firstSubjectOf(schema.id());
+        if (!first.equals(firstBefore)) {
+            long size = StoredSchema.bytesOf(
+                    schema.definition(), schema.dependencies().size());
+            first.ifPresent(subject -> bytesBySubject.add(subject, size));
+            firstBefore.ifPresent(subject -> bytesBySubject.add(subject, -size));
+        }
+    }
+
+    private Optional<String> firstSubjectOf(int id) {
+        return versionsOf(id).stream().findFirst().map(SchemaVersion::subject);
     }
 
     private void put(Subject subject, SchemaVersion version) {
@@ -225,9 +261,11 @@ public final class SchemasState implements ReplicatedState {
             subjects.remove(name);
         }
         versionCount--;
-        bytes -= StoredSchema.bytesOf(name);
+        count(name, -1);
         unpublished.add(old.id());
+        Optional<String> firstBefore = firstSubjectOf(old.id());
         Objects.requireNonNull(versionsById.get(old.id())).remove(keyOf(old));
+        recount(ids.get(old.id()), firstBefore);
         if (versionsOf(old.id()).isEmpty()) {
             remove(ids.get(old.id()));
         }
@@ -244,10 +282,10 @@ public final class SchemasState implements ReplicatedState {
     }
 
     private void change(String subject, SchemaSettings changed) {
-        bytes -= settings.remove(subject) == null ? 0 : StoredSchema.bytesOf(subject);
+        count(subject, settings.remove(subject) == null ? 0 : -1);
         if (!changed.equals(SchemaSettings.NONE)) {
             settings.put(subject, changed);
-            bytes += StoredSchema.bytesOf(subject);
+            count(subject, 1);
         }
     }
 
@@ -261,11 +299,24 @@ public final class SchemasState implements ReplicatedState {
 
     @Override
     public byte[] image() {
-        ByteWriter image = new ByteWriter();
-        Consumer<SchemaRecord> out = record -> {
-            ByteWriter fields = new ByteWriter();
-            image.text(SchemaCodec.write(record, fields)).bytes(fields.toBytes());
-        };
+        // Two passes, because one growing buffer would take up to three times the size of the image.
+        byte[] end = new ByteWriter().text("").toBytes();
+        AtomicInteger size = new AtomicInteger(end.length);
+        describe(record -> size.addAndGet(inImage(record).length));
+        ByteBuffer image = ByteBuffer.allocate(size.get());
+        describe(record -> image.put(inImage(record)));
+        return image.put(end).array();
+    }
+
+    private static byte[] inImage(SchemaRecord record) {
+        ByteWriter fields = new ByteWriter();
+        return new ByteWriter()
+                .text(SchemaCodec.write(record, fields))
+                .bytes(fields.toBytes())
+                .toBytes();
+    }
+
+    private void describe(Consumer<SchemaRecord> out) {
         ids.describe(out);
         subjects.forEach((name, subject) -> {
             subject.versions().values().forEach(each -> {
@@ -277,7 +328,6 @@ public final class SchemasState implements ReplicatedState {
             out.accept(new SchemaRecord.VersionUsed(name, subject.lastVersion()));
         });
         settings.forEach((subject, set) -> out.accept(new SchemaRecord.SettingsChanged(subject, set)));
-        return image.text("").toBytes();
     }
 
     @Override
@@ -291,6 +341,7 @@ public final class SchemasState implements ReplicatedState {
         referrers.clear();
         versionCount = 0;
         bytes = 0;
+        bytesBySubject.clear();
         if (image.length > 0) {
             ByteReader in = new ByteReader(image);
             for (String kind = in.text(); !kind.isEmpty(); kind = in.text()) {

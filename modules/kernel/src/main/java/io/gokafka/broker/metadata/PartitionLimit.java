@@ -1,0 +1,125 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.memory.MemoryAccount;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PlannedMove;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.broker.limit.FairShare;
+import io.gokafka.broker.limit.StateLimit;
+import io.gokafka.broker.limit.Use;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Refuses new partitions that a broker's heap cannot hold. The metadata's leader applies its own limit to all brokers. Internal topics, moves and
+ * repairs are never refused, and a broker opens all its partitions even above the limit.
+ *
+ * <p>Threading: safe for use by several threads; nothing waits.
+ */
+public final class PartitionLimit {
+    /** The heap of an idle replica, with its part of the metadata and of the statistics. */
+    private static final int REPLICA_BYTES = 16 << 10;
+
+    /** The replicas may take a third of the heap. */
+    private static final int HEAP_FOR_A_REPLICA = 3 * REPLICA_BYTES;
+
+    private static final String UNIT = "partitions (max-partitions-per-broker)";
+    private static final StateLimit.Kind PARTITIONS = new StateLimit.Kind(
+            "partitions",
+            "partitions",
+            "Use fewer partitions, delete topics, or add brokers. If max-partitions-per-broker is set, that setting replaces the heap's limit.");
+
+    private final long max;
+    private final FairShare fair;
+    private final Supplier<Use> own;
+    private final StateLimit limit;
+    private volatile ReplicaCounts counts = new ReplicaCounts(ClusterImage.EMPTY);
+
+    PartitionLimit(long max, FairShare fair, BrokerId self, Supplier<ClusterImage> image) {
+        this.max = max;
+        this.fair = fair;
+        this.own = () -> countsOf(image.get()).on(self);
+        this.limit = new StateLimit(
+                PARTITIONS, () -> (double) own.get().total() / max, () -> fair.describeLargest(own.get()));
+    }
+
+    /** Refuses nothing, for metadata outside of a broker. */
+    static PartitionLimit unbounded() {
+        return new PartitionLimit(Integer.MAX_VALUE, FairShare.NONE, new BrokerId("none"), () -> ClusterImage.EMPTY);
+    }
+
+    /**
+     * Limits the partitions of a broker's metadata, before the first request.
+     *
+     * @param setting the value of {@code max-partitions-per-broker}
+     * @return the limit for the broker's status and metrics
+     */
+    public static StateLimit install(ClusterMetadata metadata, BrokerId self, int setting) {
+        long max = setting > 0 ? setting : MemoryAccount.HEAP.partOfHeap(HEAP_FOR_A_REPLICA);
+        PartitionLimit partitions =
+                new PartitionLimit(max, metadata.fairShares().of(ResourceType.TOPIC), self, metadata::image);
+        metadata.fairShares().countHeap(() -> partitions.own.get().total() * REPLICA_BYTES);
+        metadata.limitPartitions(partitions);
+        return partitions.limit;
+    }
+
+    /**
+     * Throws {@code STATE_LIMIT_REACHED} unless the topic's team has room on each broker.
+     *
+     * @param added for each partition, the brokers that get a new replica
+     */
+    void check(ClusterImage image, String topic, List<List<BrokerId>> added) {
+        ReplicaCounts present = countsOf(image);
+        Map<BrokerId, Long> byBroker = added.stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(broker -> broker, LinkedHashMap::new, Collectors.counting()));
+        byBroker.forEach((broker, count) -> fair.check(topic, count, max, present.on(broker))
+                .ifPresent(shortage -> {
+                    throw limit.refusal(
+                            ErrorCode.STATE_LIMIT_REACHED,
+                            "new partitions of topic '" + topic + "'",
+                            "broker " + broker + " would get " + count + " more, but " + shortage.describe(UNIT));
+                }));
+    }
+
+    /** The same for the replicas that a higher replication factor adds. */
+    void checkMoves(ClusterImage image, String topic, List<PlannedMove> moves) {
+        check(
+                image,
+                topic,
+                moves.stream()
+                        .filter(move -> move.to().size() > move.from().size() && !image.isInternal(topic))
+                        .map(move -> move.to().stream()
+                                .filter(broker -> !move.from().contains(broker))
+                                .toList())
+                        .toList());
+    }
+
+    /** See {@link MetadataAccess#checkRoomForReplicas}. */
+    void checkTotal(ClusterImage image, long added) {
+        List<BrokerId> brokers = TopicDecisions.candidates(image);
+        ReplicaCounts present = countsOf(image);
+        long used =
+                brokers.stream().mapToLong(broker -> present.on(broker).total()).sum();
+        if (added > 0 && used + added > max * brokers.size()) {
+            throw limit.refusal(
+                    ErrorCode.STATE_LIMIT_REACHED,
+                    added + " more replicas",
+                    "the " + brokers.size() + " broker(s) have " + used + " replicas, and each broker may have " + max
+                            + " " + UNIT);
+        }
+    }
+
+    private ReplicaCounts countsOf(ClusterImage image) {
+        ReplicaCounts known = counts;
+        if (!known.isOf(image)) {
+            known = new ReplicaCounts(image);
+            counts = known;
+        }
+        return known;
+    }
+}

@@ -1,0 +1,123 @@
+package io.gokafka.broker.limit;
+
+import io.gokafka.broker.limit.Teams.Team;
+import io.gokafka.broker.text.Printable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Divides a limit among {@link Teams}. A team may grow while the team holds at most 15 times what stays free. So the largest team is refused first,
+ * and a lone team gets 15/16 of the limit. Switches divide their buffers by this rule, as "dynamic thresholds".
+ *
+ * <p>A decision depends only on the ACLs and on what is held now. So a restart or a new leader changes no decision. A cluster without ACLs has one
+ * team, which gets the whole limit.
+ *
+ * <p>Threading: safe for use by several threads; nothing waits. A check reserves nothing.
+ */
+public final class FairShare {
+    /** Gives the whole limit to whoever comes first, for state outside of a broker. */
+    public static final FairShare NONE = new FairShare(() -> Teams.NONE, () -> false, false);
+
+    private static final int HELD_PER_FREE = 15;
+
+    /** The part of an elastic limit that the largest team cannot take from the other teams. */
+    private static final int GUARANTEED_PART = 4;
+
+    /** Clients can invent any number of teams without an ACL. Those teams leave this part of a limit to the other teams. */
+    private static final int ACL_ONLY_PART = 32;
+
+    /** The part of a limit that a team may hold while the heap is short. */
+    private static final int SHORT_HEAP_PART = 8;
+
+    private final Supplier<Teams> teams;
+    private final BooleanSupplier isHeapShort;
+    private final boolean isElastic;
+
+    FairShare(Supplier<Teams> teams, BooleanSupplier isHeapShort, boolean isElastic) {
+        this.teams = teams;
+        this.isHeapShort = isHeapShort;
+        this.isElastic = isElastic;
+    }
+
+    /**
+     * The rule alone, for a caller that knows its holders. The last unit goes only to a holder that has none.
+     *
+     * @param used what all holders have, in the unit of the limit
+     * @param held what the asking holder has
+     * @param added what that holder asks for, at least 1
+     */
+    public static boolean admits(long limit, long used, long held, long added) {
+        long free = limit - used - added;
+        return free >= 0 && Math.ceilDiv(held + added - 1, HELD_PER_FREE) <= free;
+    }
+
+    /**
+     * The rule for a limit that the use can pass, as by a replay or by established clients. The other teams together then get a quarter of the limit,
+     * whatever the largest team holds.
+     */
+    public FairShare elastic() {
+        return new FairShare(teams, isHeapShort, true);
+    }
+
+    /** The rule for a limit of something that is not {@linkplain FairShares#countHeap counted towards the heap}. */
+    public FairShare ignoringHeap() {
+        return new FairShare(teams, () -> false, isElastic);
+    }
+
+    /** The teams by the present ACLs. */
+    public Teams teams() {
+        return teams.get();
+    }
+
+    /**
+     * Decides whether a name may take more. Asks for the use by team only near the limit, or while the heap is short.
+     *
+     * @param name a topic, a group, a transactional id or a subject
+     * @param added in the unit of the limit. A change that adds nothing is always admitted
+     * @return empty when there is room
+     */
+    public Optional<Shortage> check(String name, long added, long limit, Use use) {
+        long used = use.total();
+        if (added <= 0 || used + added <= limit / SHORT_HEAP_PART) {
+            return Optional.empty();
+        }
+        Teams now = teams.get();
+        if (!now.areSeveral()) {
+            return used + added <= limit
+                    ? Optional.empty()
+                    : Optional.of(new Shortage(Shortage.Cause.LIMIT, limit, used, used));
+        }
+        boolean isShort = isHeapShort.getAsBoolean();
+        if (!isShort && admits(limit - limit / ACL_ONLY_PART, used, used, added)) {
+            return Optional.empty();
+        }
+        Team team = now.of(name);
+        Map<Team, Long> byTeam = use.byTeam(now);
+        long held = byTeam.getOrDefault(team, 0L);
+        long largest = byTeam.values().stream().reduce(0L, Math::max);
+        long kept = team.hasAcl() ? 0 : limit / ACL_ONLY_PART;
+        boolean fits = admits(limit - kept, used, held, added)
+                || (isElastic && held < largest && admits(limit / GUARANTEED_PART - kept, used - largest, held, added));
+        if (!fits) {
+            return Optional.of(new Shortage(Shortage.Cause.SHARE, limit, used, held));
+        }
+        return isShort && held + added > Math.ceilDiv(limit, SHORT_HEAP_PART)
+                ? Optional.of(new Shortage(Shortage.Cause.HEAP, limit, used, held))
+                : Optional.empty();
+    }
+
+    /** A sentence for operators that names the largest team; empty in a cluster with one team. */
+    public Optional<String> describeLargest(Use use) {
+        Teams now = teams.get();
+        if (!now.areSeveral()) {
+            return Optional.empty();
+        }
+        return use.byTeam(now).entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(largest -> "The largest team ("
+                        + Printable.text(largest.getKey().name()) + ") holds "
+                        + 100 * largest.getValue() / Math.max(1, use.total()) + "% of the use, and is refused first.");
+    }
+}

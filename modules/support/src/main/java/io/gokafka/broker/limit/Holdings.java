@@ -1,0 +1,91 @@
+package io.gokafka.broker.limit;
+
+import io.gokafka.broker.limit.Teams.Team;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts what each name holds of a limit. The sums by team exist only after somebody has asked for them, and are made anew when the ACLs have changed.
+ *
+ * <p>Threading: safe for use by several threads. No other lock is taken under this object's lock.
+ */
+public final class Holdings implements Use {
+    /** Beyond so many sums, further teams without an ACL count as {@link Teams#OTHERS}. */
+    static final int MAX_SUMS = 1_000;
+
+    private static final class Sum {
+        private long amount;
+        private long names;
+    }
+
+    private final Map<String, Long> amounts = new HashMap<>();
+
+    /** An empty sum stays, so that a name always leaves the sum that the name has entered. */
+    private final Map<Team, Sum> sums = new HashMap<>();
+
+    private @Nullable Teams summedFor;
+    private long totalWhenSummed;
+    private volatile long total;
+
+    /** Holds nothing. */
+    public Holdings() {}
+
+    /** Counts more for a name, or less when {@code change} is negative. A name that holds nothing takes no memory. */
+    public synchronized void add(String name, long change) {
+        if (change == 0) {
+            return;
+        }
+        int namesBefore = amounts.size();
+        amounts.merge(name, change, (held, more) -> held + more == 0 ? null : held + more);
+        total += change;
+        if (total < totalWhenSummed / 2) {
+            summedFor = null;
+        }
+        if (summedFor != null) {
+            addToSum(summedFor.of(name), change, amounts.size() - namesBefore);
+        }
+    }
+
+    /** Forgets all names. */
+    public synchronized void clear() {
+        amounts.clear();
+        summedFor = null;
+        total = 0;
+    }
+
+    @Override
+    public long total() {
+        return total;
+    }
+
+    @Override
+    public Map<Team, Long> byTeam(Teams teams) {
+        return read(teams, sum -> sum.amount);
+    }
+
+    /** How many names of each team hold something. */
+    public Map<Team, Long> namesByTeam(Teams teams) {
+        return read(teams, sum -> sum.names);
+    }
+
+    private synchronized Map<Team, Long> read(Teams teams, ToLongFunction<Sum> figure) {
+        if (!teams.equals(summedFor)) {
+            sums.clear();
+            amounts.forEach((name, amount) -> addToSum(teams.of(name), amount, 1));
+            summedFor = teams;
+            totalWhenSummed = total;
+        }
+        Map<Team, Long> figures = HashMap.newHashMap(sums.size());
+        sums.forEach((team, sum) -> figures.put(team, figure.applyAsLong(sum)));
+        return figures;
+    }
+
+    private void addToSum(Team team, long amount, int names) {
+        boolean hasOwnSum = team.hasAcl() || sums.size() < MAX_SUMS || sums.containsKey(team);
+        Sum sum = sums.computeIfAbsent(hasOwnSum ? team : Teams.OTHERS, _ -> new Sum());
+        sum.amount += amount;
+        sum.names += names;
+    }
+}
