@@ -386,6 +386,11 @@
       </dependency>
       <dependency>
         <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-feature-prefix</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
         <artifactId>gokafka-feature-transaction</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -22,6 +22,7 @@
     <module>contract</module>
     <module>schema</module>
     <module>validation</module>
+    <module>prefix</module>
     <module>schedule</module>
     <module>transaction</module>
     <module>group</module>

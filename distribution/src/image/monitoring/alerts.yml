@@ -255,6 +255,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Scheduled records of {{ $labels.topic }} cannot be delivered. 'gokafka schedules list' shows the cause and the remedy."
+      - alert: GokafkaPrefixNearLimit
+        expr: max by (job, prefix) (gokafka_prefix_bytes / gokafka_prefix_max_bytes >= 0.9 or gokafka_prefix_partitions / gokafka_prefix_max_partitions >= 0.9)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The topics {{ $labels.prefix }} use {{ $value | humanizePercentage }} of a limit. Run 'gokafka limits list'."
+      - alert: GokafkaPrefixFull
+        expr: max by (job, prefix) (max_over_time(gokafka_prefix_full[5m]) == 1)
+        labels: {severity: critical}
+        annotations:
+          summary: "The topics {{ $labels.prefix }} refuse new records. Delete records, or raise the limit by 'gokafka limits set'."
       - alert: GokafkaClientStateNearLimit
         expr: (min_over_time(gokafka_client_state_used_ratio[5m]) >= 0.75) * on (job, instance, state) group_left (client) gokafka_client_state_source
         labels: {severity: warning}

@@ -143,6 +143,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="GokafkaBackupTooOld",job="k"}', value: 1}
           - {labels: '{alertname="GokafkaBackupFailing",job="k"}', value: 1}
+  - name: one prefix is full, and one is near its limit of partitions
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_prefix_full{job="k",instance="a",prefix="ads.*"}', values: 1x30}
+      - {series: 'gokafka_prefix_full{job="k",instance="a",prefix="shop.*"}', values: 0x30}
+      - {series: 'gokafka_prefix_bytes{job="k",instance="a",prefix="shop.*"}', values: 1x30}
+      - {series: 'gokafka_prefix_max_bytes{job="k",instance="a",prefix="shop.*"}', values: 100x30}
+      - {series: 'gokafka_prefix_partitions{job="k",instance="a",prefix="shop.*"}', values: 95x30}
+      - {series: 'gokafka_prefix_max_partitions{job="k",instance="a",prefix="shop.*"}', values: 100x30}
+    promql_expr_test:
+      - expr: count by (alertname, prefix) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GokafkaPrefixFull",prefix="ads.*"}', value: 1}
+          - {labels: '{alertname="GokafkaPrefixNearLimit",prefix="shop.*"}', value: 1}
   - name: a client fills the memory for groups
     interval: 1m
     input_series:

@@ -1,10 +1,12 @@
 package io.gokafka.client;
 
 import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.AlterPrefixLimits;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.DescribeAcls;
+import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ErrorCode;
@@ -104,6 +106,16 @@ public final class Access {
     /** The quotas of each entity that has any. */
     public Map<QuotaEntity, Map<QuotaType, Double>> quotas() {
         return caller.ask(new DescribeQuotas()).quotas();
+    }
+
+    /** Changes the limits of a prefix of topics, durably. See {@link AlterPrefixLimits} for the rights and the errors. */
+    public void alterPrefixLimits(AlterPrefixLimits change) {
+        caller.ask(change);
+    }
+
+    /** The prefixes of topics that have limits, each with its use. See {@link DescribePrefixLimits} for what a user sees. */
+    public List<DescribePrefixLimits.Prefix> prefixLimits() {
+        return caller.ask(new DescribePrefixLimits()).prefixes();
     }
 
     /** After an attempt whose answer was lost, {@code done} shows that it was carried out. */

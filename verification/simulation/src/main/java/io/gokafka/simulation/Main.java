@@ -20,6 +20,7 @@ public final class Main {
               --downtime       judges how long clients wait during a silent host, a broken link, freezes or slow syncs
               --queues         simulates whole brokers with the workers of a share group
               --schedules      simulates whole brokers with records that are scheduled, moved and cancelled
+              --limits         simulates whole brokers with a prefix of topics at its limits
               --backups        simulates whole brokers that make backups, and restore them
               --tiering        simulates whole brokers with tiered topics and a faulty object store
               --keep-going     prints one line for each violation, and goes on
@@ -34,6 +35,7 @@ public final class Main {
             "mistakes",
             "queues",
             "schedules",
+            "limits",
             "backups",
             "tiering",
             "downtime",
@@ -46,6 +48,7 @@ public final class Main {
         WHOLE_BROKERS,
         QUEUES,
         SCHEDULES,
+        LIMITS,
         BACKUPS,
         TIERING,
         DOWNTIME,
@@ -59,6 +62,7 @@ public final class Main {
                 case WHOLE_BROKERS -> Runs.ofWholeBrokers();
                 case QUEUES -> Runs.ofQueues();
                 case SCHEDULES -> Runs.ofSchedules();
+                case LIMITS -> Runs.ofLimits();
                 case BACKUPS -> Runs.ofBackups();
                 case TIERING -> Runs.ofTiering();
                 case DOWNTIME -> Runs.ofDowntime();
@@ -134,6 +138,9 @@ public final class Main {
         }
         if (options.containsKey("schedules")) {
             return Kind.SCHEDULES;
+        }
+        if (options.containsKey("limits")) {
+            return Kind.LIMITS;
         }
         if (options.containsKey("backups")) {
             return Kind.BACKUPS;

@@ -84,6 +84,11 @@ public interface Runs {
         return loaded("ScheduleRun");
     }
 
+    /** Whole brokers with a prefix of topics at its limits. */
+    static Runs ofLimits() {
+        return loaded("LimitsRun");
+    }
+
     /** Whole brokers whose clients must be served during a lasting fault. */
     static Runs ofDowntime() {
         return loaded("DowntimeRun");

@@ -10,7 +10,7 @@ public enum QuotaType {
     CONSUMER_BYTE_RATE,
     /** Percent of one core for requests. Each request counts as 0.1 ms, so 1 allows 100 requests a second. */
     REQUEST_PERCENTAGE,
-    /** Partitions a second that are created or deleted. It is stored and described, and has no effect. */
+    /** Partitions a second that are created or deleted. As in Kafka, a client may use eleven seconds' worth at once. */
     CONTROLLER_MUTATION_RATE,
     /** New connections a second from one IP address to the Kafka ports. The only quota of an IP address. */
     CONNECTION_CREATION_RATE;

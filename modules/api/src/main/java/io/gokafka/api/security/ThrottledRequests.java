@@ -1,5 +1,8 @@
 package io.gokafka.api.security;
 
+import io.gokafka.api.request.CreatePartitions;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Produce;
@@ -44,6 +47,9 @@ public record ThrottledRequests(Requests broker, Quotas quotas) implements Reque
                                 client,
                                 QuotaType.PRODUCER_BYTE_RATE,
                                 produce.batch().sizeInBytes()));
+            } else if (isMutation(request)) {
+                // The broker counts the partitions, which only the broker knows.
+                millis = Math.max(millis, reserve(client, QuotaType.CONTROLLER_MUTATION_RATE, 0));
             }
             sleep(millis);
         } catch (RequestException e) {
@@ -52,11 +58,18 @@ public record ThrottledRequests(Requests broker, Quotas quotas) implements Reque
         return broker.submit(request, client);
     }
 
+    private static boolean isMutation(Request<?> request) {
+        return request instanceof DeleteTopic
+                || (request instanceof CreateTopic topic && !topic.validateOnly())
+                || (request instanceof CreatePartitions more && !more.validateOnly());
+    }
+
     private int reserve(RequestContext client, QuotaType type, long amount) {
         int millis = quotas.reserve(client, type, amount, LONGEST_WAIT_MILLIS);
         if (millis > LONGEST_WAIT_MILLIS) {
             throw new RequestException(
-                    ErrorCode.OVERLOADED, "the client is over its quota for " + millis + " ms; try again then");
+                    ErrorCode.OVERLOADED,
+                    "the client is over its quota for " + millis + " ms (" + type.key() + "); try again then");
         }
         return millis;
     }

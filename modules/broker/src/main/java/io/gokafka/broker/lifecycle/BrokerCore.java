@@ -58,6 +58,7 @@ import io.gokafka.broker.metadata.PartitionLimit;
 import io.gokafka.broker.metadata.ThrottleUpdates;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.offline.SetAsideFolder;
+import io.gokafka.broker.partition.AppendGate;
 import io.gokafka.broker.partition.Background;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.PartitionServices;
@@ -303,6 +304,7 @@ final class BrokerCore implements AutoCloseable {
                 installed.find(TransactionCheck.class).orElse(TransactionCheck.NONE),
                 TableBudget.ofHeap(Runtime.getRuntime().maxMemory(), metadata.fairShares()),
                 installed.appendChecks(),
+                installed.find(AppendGate.class).orElse(AppendGate.OPEN),
                 installed.find(TieredReads.class).orElse(TieredReads.NONE));
         services.tables().limits().forEach(installed::addLimit);
         installed.addLimit(PartitionLimit.install(

@@ -11,6 +11,7 @@ import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterBrokerConfig;
+import io.gokafka.api.request.AlterPrefixLimits;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.Backup;
@@ -24,6 +25,7 @@ import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DeleteSubject;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
@@ -32,6 +34,7 @@ import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.RestoreBackup;
@@ -193,6 +196,8 @@ final class BackupRequestsTest {
                 .id();
         QuotaEntity bob = new QuotaEntity(Optional.of("bob"), Optional.empty(), Optional.empty());
         old.retry(new AlterQuotas(bob, Map.of(QuotaType.PRODUCER_BYTE_RATE, 5.0), List.of(), false));
+        Map<PrefixLimit, Long> lowered = Map.of(PrefixLimit.MAX_PARTITIONS, 1L);
+        old.retry(new AlterPrefixLimits("ord", lowered, List.of(), false));
         var _ = backUp(old);
         List<Path> stored = files("");
 
@@ -210,9 +215,16 @@ final class BackupRequestsTest {
         assertArrayEquals(
                 old.retry(new ExportState("quotas", "")).data(),
                 fresh.retry(new ExportState("quotas", "")).data());
+        assertEquals(
+                lowered,
+                fresh.retry(new DescribePrefixLimits()).prefixes().getFirst().limits());
         put(fresh, "k", "next");
         assertEquals("5 k=next", read(fresh, TOPIC).getLast());
         Await.until("the hold is released", () -> stored.equals(files("")));
+
+        old.retry(new AlterPrefixLimits("before", lowered, List.of(), false));
+        assertEquals(
+                ErrorCode.STATE_LIMIT_REACHED, old.refusal(beside("latest")).code());
     }
 
     @Test

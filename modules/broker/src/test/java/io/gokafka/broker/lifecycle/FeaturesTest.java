@@ -21,6 +21,7 @@ import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeStatus;
@@ -53,6 +54,7 @@ import io.gokafka.broker.feature.balance.BalanceFeature;
 import io.gokafka.broker.feature.group.GroupFeature;
 import io.gokafka.broker.feature.links.LinksFeature;
 import io.gokafka.broker.feature.management.ManagementFeature;
+import io.gokafka.broker.feature.prefix.PrefixFeature;
 import io.gokafka.broker.feature.schedule.ScheduleFeature;
 import io.gokafka.broker.feature.schema.SchemaFeature;
 import io.gokafka.broker.feature.share.ShareFeature;
@@ -219,6 +221,14 @@ final class FeaturesTest {
 
         start(BuiltInFeatures.all(), Map.of("schedule-delivery", "false"));
         assertTrue(retry(new ListSchedules("later", 0, 1)).problem().contains("schedule-delivery=false"));
+    }
+
+    @Test
+    void aBrokerWithoutPrefixLimitsServesRecords() {
+        start(without(PrefixFeature.class));
+
+        assertServesRecords();
+        assertMissing(new DescribePrefixLimits());
     }
 
     @Test

@@ -65,7 +65,7 @@ public final class BrokerConfigDecisions {
                 .equals(image.brokerConfigs().setFor(request.broker()));
     }
 
-    private static Map<String, String> changed(BrokerConfigs before, AlterBrokerConfig request) {
+    static Map<String, String> changed(BrokerConfigs before, AlterBrokerConfig request) {
         Map<String, String> values = new TreeMap<>(before.setFor(request.broker()));
         if (request.replace()) {
             // In Kafka, no such request changes these settings.

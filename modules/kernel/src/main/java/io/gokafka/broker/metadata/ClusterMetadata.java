@@ -294,7 +294,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
             Decision<TopicCreated> created = create(state, request);
             ConfigDecisions.checkNewValues(
                     Map.of(), request.configs(), state.view().brokerConfigs(), retention);
-            return OperatorPlacements.add(state, request, withinLimit(state, created));
+            return OperatorPlacements.add(state, request, plans(state).created(withinLimit(state, created)));
         });
     }
 
@@ -315,6 +315,11 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     @Override
     public int defaultReplicationFactor() {
         return defaults.replicationFactor();
+    }
+
+    @Override
+    public int defaultPartitions() {
+        return defaults.partitions();
     }
 
     @Override
@@ -383,8 +388,9 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<TopicCreated> createCopy(CreateTopic request, UUID owner, Optional<UUID> sourceTopic) {
-        return decide(
-                state -> withinLimit(state, CopyDecisions.create(state, owner, sourceTopic, create(state, request))));
+        return decide(state -> withinLimit(
+                state,
+                CopyDecisions.create(state, owner, sourceTopic, plans(state).created(create(state, request)))));
     }
 
     @Override
@@ -416,14 +422,24 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
             state.view().topic(request.topic()).ifPresent(topic -> TopicGuards.checkAddPartitions(state.view(), topic));
             checkRoom(state.view(), request);
             return OperatorPlacements.add(
-                    state, request, TopicDecisions.addPartitions(state, request, consensus.reachable()));
+                    state,
+                    request,
+                    plans(state).grown(request, TopicDecisions.addPartitions(state, request, consensus.reachable())));
         });
     }
 
     @Override
     public CompletableFuture<CreatePartitions.Result> growCopy(UUID topic, int total) {
-        return decide(state -> CopyDecisions.grow(
-                state, topic, total, consensus.reachable(), request -> checkRoom(state.view(), request)));
+        return decide(state -> plans(state)
+                .grownCopy(
+                        topic,
+                        total,
+                        CopyDecisions.grow(
+                                state,
+                                topic,
+                                total,
+                                consensus.reachable(),
+                                request -> checkRoom(state.view(), request))));
     }
 
     /** See {@link ConfigDecisions#alter}. */
@@ -439,7 +455,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     /** See {@link BrokerConfigDecisions}. */
     public CompletableFuture<AlterBrokerConfig.Result> alterConfig(AlterBrokerConfig request) {
-        return decide(state -> BrokerConfigDecisions.alter(state, request));
+        return decide(state -> plans(state).inherited(request, BrokerConfigDecisions.alter(state, request)));
     }
 
     @Override
@@ -464,7 +480,8 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     /** See {@link ReassignmentDecisions#reassign}. */
     public CompletableFuture<ReassignPartition.Result> reassign(ReassignPartition request) {
-        return decide(state -> OperatorPlacements.add(state, request, ReassignmentDecisions.reassign(state, request)));
+        return decide(state -> OperatorPlacements.add(
+                state, request, plans(state).moved(request, ReassignmentDecisions.reassign(state, request))));
     }
 
     /** See {@link BulkMoveDecisions#alter}. */
@@ -474,7 +491,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
                     BulkMoveDecisions.alter(state, request, consensus.reachable());
             partitionLimit.checkMoves(
                     state.view(), request.topic(), planned.answer().moves());
-            return planned;
+            return plans(state).moved(request, planned);
         });
     }
 
@@ -517,6 +534,10 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     @Override
     public CompletableFuture<Boolean> change(Function<ClusterImage, List<ClusterRecord>> changes) {
         return decide(state -> ClusterDecisions.decision(changes.apply(state.view()), true));
+    }
+
+    private PlanChecks plans(ClusterState state) {
+        return new PlanChecks(state.view(), retention);
     }
 
     private <T> CompletableFuture<T> decide(Function<ClusterState, Decision<T>> operation) {

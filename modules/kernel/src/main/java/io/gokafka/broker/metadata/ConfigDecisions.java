@@ -63,6 +63,7 @@ final class ConfigDecisions {
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
                 .forEach(name -> TopicGuards.checkChange(state.view(), topic, "the setting " + name));
         List<ClusterRecord> records = DelayRules.configure(topic, configs, state.level(), usual, now);
+        TopicPlan.check(state.view(), List.of(TopicPlan.Topic.of(topic).with(configs)), usual);
         boolean unchanged = request.validateOnly() || configs.equals(topic.configs());
         return decision(unchanged ? List.of() : records, new AlterTopicConfig.Result());
     }

@@ -75,7 +75,7 @@ public interface MetadataAccess {
     /** Creates a topic, as for a client. */
     CompletableFuture<TopicCreated> createTopic(CreateTopic request);
 
-    /** Checks a topic as {@link #createCopy} does, and creates nothing. */
+    /** Checks a topic as {@link #createCopyOnFewerBrokers} does, and creates nothing. */
     CompletableFuture<Boolean> checkCopy(CreateTopic request);
 
     /**
@@ -85,7 +85,8 @@ public interface MetadataAccess {
      */
     CompletableFuture<TopicCreated> createCopy(CreateTopic request, UUID owner, Optional<UUID> sourceTopic);
 
-    /** As {@link #createCopy}. With fewer brokers than the replication factor, the topic gets its replicas as brokers join. */
+    /** As {@link #createCopy}. With fewer brokers than the replication factor, the topic gets its replicas as brokers join.
+     * The caller has checked the {@link TopicPlan} of all its topics, so that no limit stops the caller halfway. */
     CompletableFuture<TopicCreated> createCopyOnFewerBrokers(CreateTopic request, UUID owner, UUID storedTopic);
 
     /** Raises a copy's partitions to a total, unless the copy's promotion is past cancelling. */
@@ -108,6 +109,9 @@ public interface MetadataAccess {
 
     /** The replication factor of a topic that names none, while this broker leads the metadata. */
     int defaultReplicationFactor();
+
+    /** The number of partitions of a topic that names none, while this broker leads the metadata. */
+    int defaultPartitions();
 
     /** Lets topics switch tiered storage on while this broker leads the metadata. For a broker that has an object store. */
     void allowTiering();

@@ -73,6 +73,9 @@ public interface MetadataPart {
     /** Refuses the settings of a new or a changed topic. Each value is well-formed. The image has the settings before the change, and lacks a new topic. */
     default void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {}
 
+    /** Refuses the partitions, replication factors or settings that topics would have after a change. The image is that before the change. */
+    default void checkPlan(ClusterImage image, TopicPlan plan) {}
+
     /** Refuses the partitions that a client adds to a topic. */
     default void checkAddPartitions(ClusterImage image, ClusterImage.Topic topic) {}
 

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  * @param transactions asks the coordinators of transactions
  * @param tables bounds the tables of all partitions together
  * @param checks the features' checks of batches
+ * @param gate closes topics to new records
  * @param tiers reads from tiered storage
  */
 public record PartitionServices(
@@ -31,6 +32,7 @@ public record PartitionServices(
         TableBudget tables,
 
         AppendCheck checks,
+        AppendGate gate,
         TieredReads tiers) {
     /** Without features. */
     public PartitionServices(
@@ -50,6 +52,7 @@ public record PartitionServices(
                 transactions,
                 tables,
                 AppendCheck.NONE,
+                AppendGate.OPEN,
                 TieredReads.NONE);
     }
 

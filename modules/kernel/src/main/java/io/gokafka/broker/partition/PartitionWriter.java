@@ -121,6 +121,10 @@ public final class PartitionWriter {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "the batch belongs to a transaction, and the request names none");
         }
+        Optional<AppendCheck> closed = services.gate().checkOf(name.topic());
+        if (closed.isPresent() && !isRepetition(batch)) {
+            closed.get().check(name, topic, batch, wait);
+        }
         if (!topic.checked().isEmpty() && !isRepetition(batch)) {
             services.checks().check(name, topic, batch, wait);
         }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.partition;
 
 import io.gokafka.api.record.ControlBatch;
+import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.BegunSync;
 import io.gokafka.api.storage.ForwardingPartitionLog;
@@ -13,10 +14,10 @@ import io.gokafka.broker.tier.TierCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
- * A log that rolls its active segment when records of that segment may leave the disk for tiered storage. A storage frees only closed segments. An
+ * A log that rolls its active segment when records of that segment may leave the disk for tiered storage, or are all deleted. A storage frees only closed segments. An
  * idle partition and a full disk get no further record that would close the segment.
  *
  * <p>Threading: as the log's.
@@ -53,14 +54,12 @@ final class RollingLog extends ForwardingPartitionLog {
         long index = firstIndex;
         int done = 0;
         for (int i = 0; i < batches.size(); i++) {
-            OptionalLong localStart = localStartIn(RecordBatch.at(batches.get(i)));
-            if (localStart.isPresent()) {
+            Optional<Predicate<LogSegment>> frees = freedBy(RecordBatch.at(batches.get(i)));
+            if (frees.isPresent()) {
                 if (i > done) {
                     index = log.append(index, batches.subList(done, i)).lastIndex() + 1;
                 }
-                index = appendLocalStart(index, batches.get(i), localStart.getAsLong())
-                                .lastIndex()
-                        + 1;
+                index = appendStart(index, batches.get(i), frees.get()).lastIndex() + 1;
                 done = i + 1;
             }
         }
@@ -70,9 +69,8 @@ final class RollingLog extends ForwardingPartitionLog {
         return done == batches.size() ? log.bounds() : log.append(index, batches.subList(done, batches.size()));
     }
 
-    private LogBounds appendLocalStart(long index, ByteBuffer batch, long localStart) {
-        LogSegment active = log.segments().getLast();
-        setRolling(localStart > active.baseOffset() || localStart == active.nextOffset());
+    private LogBounds appendStart(long index, ByteBuffer batch, Predicate<LogSegment> frees) {
+        setRolling(frees.test(log.segments().getLast()));
         try {
             return log.append(index, List.of(batch));
         } finally {
@@ -80,14 +78,17 @@ final class RollingLog extends ForwardingPartitionLog {
         }
     }
 
-    private static OptionalLong localStartIn(RecordBatch batch) {
+    /** For a batch that moves a start offset: whether the active segment is worth closing. */
+    private static Optional<Predicate<LogSegment>> freedBy(RecordBatch batch) {
         if (!batch.isControl() || batch.takesOffsets()) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         ControlBatch control = ControlBatch.of(batch);
-        return control.type() == ControlBatch.Type.TIERED
-                        && TierCodec.change(control.value()) instanceof TierChange.MoveLocalStart move
-                ? OptionalLong.of(move.offset())
-                : OptionalLong.empty();
+        if (control.type() == ControlBatch.Type.TIERED
+                && TierCodec.change(control.value()) instanceof TierChange.MoveLocalStart move) {
+            return Optional.of(active -> move.offset() > active.baseOffset() || move.offset() == active.nextOffset());
+        }
+        return LogStart.of(batch)
+                .map(start -> active -> start.offset() > active.baseOffset() && start.offset() == active.nextOffset());
     }
 }

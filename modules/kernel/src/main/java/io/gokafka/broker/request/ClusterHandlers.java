@@ -40,6 +40,7 @@ final class ClusterHandlers {
     private final DeletionWait deletions;
     private final MetadataLeader leader;
     private final TopicCreation creation;
+    private final MutationCount mutations;
     private final InternalTopics internalTopics;
     private final BrokerRemoval removal;
     private final BrokerReplacement replacement;
@@ -53,6 +54,7 @@ final class ClusterHandlers {
         this.metadata = kernel.metadata();
         this.leader = kernel.leader();
         this.creation = kernel.topicCreation();
+        this.mutations = MutationCount.of(kernel);
         this.internalTopics = kernel.internalTopics();
         this.removal = removal;
         this.replacement = new BrokerReplacement(kernel, consensus.leadsAlone());
@@ -66,10 +68,9 @@ final class ClusterHandlers {
     }
 
     void addTo(RequestRouter router) {
-        router.add(CreateTopic.class, (BlockingHandler<CreateTopic, CreateTopic.Result>) this::createTopic);
-        router.add(DeleteTopic.class, (BlockingHandler<DeleteTopic, DeleteTopic.Result>) this::deleteTopic);
-        router.add(CreatePartitions.class, (BlockingHandler<CreatePartitions, CreatePartitions.Result>)
-                creation::addPartitions);
+        router.add(CreateTopic.class, mutations.counting(this::createTopic));
+        router.add(DeleteTopic.class, mutations.counting(this::deleteTopic));
+        router.add(CreatePartitions.class, mutations.counting(creation::addPartitions));
         new ConfigAlteration(metadata, leader).addTo(router);
         new ReassignmentHandlers(metadata, leader).addTo(router);
         router.add(JoinCluster.class, (BlockingHandler<JoinCluster, JoinCluster.Result>)

@@ -87,6 +87,7 @@ public final class RequestHandlers {
                 hosted,
                 directory,
                 kernel.topicCreation(),
+                MutationCount.of(kernel),
                 failures,
                 config.topics().autoCreate());
         router.add(

@@ -30,6 +30,7 @@ final class TopicLookup {
     private final HostedPartitions hosted;
     private final ClusterDirectory directory;
     private final TopicCreation creation;
+    private final MutationCount mutations;
     private final Failures failures;
     private final boolean autoCreate;
     private final LeaderChangeWait leaderChange;
@@ -39,12 +40,14 @@ final class TopicLookup {
             HostedPartitions hosted,
             ClusterDirectory directory,
             TopicCreation creation,
+            MutationCount mutations,
             Failures failures,
             boolean autoCreate) {
         this.metadata = metadata;
         this.hosted = hosted;
         this.directory = directory;
         this.creation = creation;
+        this.mutations = mutations;
         this.failures = failures;
         this.autoCreate = autoCreate;
         this.leaderChange = new LeaderChangeWait(metadata, hosted);
@@ -159,7 +162,8 @@ final class TopicLookup {
             throw new RequestException(
                     ErrorCode.UNAVAILABLE, "there was no time left to create topic '" + name + "'; try again");
         }
-        creation.ensure(new CreateTopic(name, 0, 0, Map.of(), false), context, atMost);
+        mutations.countAutomatic(
+                context, () -> creation.ensure(new CreateTopic(name, 0, 0, Map.of(), false), context, atMost));
         return metadata.image().topic(name);
     }
 

@@ -79,7 +79,7 @@ public enum FeatureLevel {
     /** Topics can be protected from deletion, and the cluster can have a name. */
     GUARDS(17, Map.of()),
 
-    /** With {@code consensus=jgroups-raft}, all brokers can restore, link, throttle and follow an unclean election. No format changes. */
+    /** With {@code consensus=jgroups-raft}, all brokers can restore, link, throttle and follow an unclean election. The metadata has limits of prefixes. */
     JGROUPS_RAFT(18, Map.of());
 
     /** The highest level that this version knows. */

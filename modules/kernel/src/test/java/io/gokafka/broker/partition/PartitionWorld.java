@@ -102,6 +102,7 @@ final class PartitionWorld implements AutoCloseable {
                 transactions,
                 tables,
                 schemas,
+                AppendGate.OPEN,
                 TieredReads.NONE);
         this.disk = disk;
         this.leads = leads;

@@ -69,8 +69,14 @@ final class MetadataHandlerTest {
         Peers peers = new Peers(BrokerInfo.RAFT, new Leaderless(), world.metadata::image);
         MetadataLeader leader = new MetadataLeader(BrokerWorld.SELF, world.metadata, peers);
         TopicCreation creation = new TopicCreation(world.metadata, leader, directory, world.internalTopics);
-        TopicLookup lookup =
-                new TopicLookup(world.metadata, world.hosted, directory, creation, new Failures(directory), true);
+        TopicLookup lookup = new TopicLookup(
+                world.metadata,
+                world.hosted,
+                directory,
+                creation,
+                MutationCount.of(world.kernel),
+                new Failures(directory),
+                true);
         return new MetadataHandler(
                 world.metadata, leader, directory, world.kernel.peers(), lookup, Duration.ofMillis(100));
     }

@@ -25,7 +25,7 @@ final class ServedApis {
         TopicDirectory topics = context.topics();
         List<Api<?>> all = new ArrayList<>();
         all.addAll(LogApis.all(requests, topics, settings.maxFetchBytes(), settings.maxFetchSessions()));
-        all.addAll(ClusterApis.all(requests, topics));
+        all.addAll(ClusterApis.all(requests, topics, context.security().quotas()));
         all.addAll(GroupApis.all(requests, topics));
         all.addAll(ShareApis.all(requests, topics, settings.maxFetchBytes()));
         all.addAll(TransactionApis.all(requests));

@@ -9,9 +9,11 @@ import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.BrokerProof;
+import io.gokafka.api.request.CheckPrefixLimits;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
@@ -77,6 +79,9 @@ class GuardedRequestsTest {
                     switch (request) {
                         case Metadata r -> r.topics().isEmpty() && r.topicIds().isEmpty();
                         case Fetch r -> r.partitions().isEmpty();
+                        case CheckPrefixLimits r ->
+                            r.topics().isEmpty() && r.changes().isEmpty();
+                        case DescribePrefixLimits _ -> true; // the rule filters the answer: PrefixLimitsTest
                         case ListGroups _, ListTransactions _, ListSubjects _, ListSchemas _, DescribeQueues _ -> true;
                         case DescribeSchema _ -> true; // the rule needs the subjects of the id
                         case ExportState _ -> true; // each kind checks its own rights: ExportRightsIT

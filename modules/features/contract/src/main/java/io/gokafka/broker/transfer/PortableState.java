@@ -55,6 +55,11 @@ public interface PortableState<S> {
         return true;
     }
 
+    /** Whether links copy this state. Backups have all state. A feature names the state that links skip in its {@code FeatureState}. */
+    default boolean isCopiedByLinks() {
+        return true;
+    }
+
     /** Where the parts are now. */
     default StateLayout layout() {
         return new StateLayout.Whole();

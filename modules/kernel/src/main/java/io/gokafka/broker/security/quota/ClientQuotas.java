@@ -21,13 +21,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker's {@link Quotas}: a token bucket for each entity and type, which holds one second's worth. A larger use
+ * The broker's {@link Quotas}: a token bucket for each entity and type, which usually holds one second's worth. A larger use
  * leaves a debt, and the client waits until that is paid.
  */
 public final class ClientQuotas implements Quotas {
 
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long LONGEST_DEBT = Duration.ofHours(1).toNanos();
+
+    /** Kafka's default: eleven windows of a second. */
+    private static final long MUTATION_BURST = 11 * SECOND;
+
+    /** Long, because the refund for a failed request would turn a debt that was cut short into credit. Still fits an int of milliseconds. */
+    private static final long LONGEST_MUTATION_DEBT = Duration.ofDays(20).toNanos();
+
     private static final int MOST_BUCKETS = 50_000;
     private static final int LONGEST_CLIENT_ID = 255;
 
@@ -94,8 +101,11 @@ public final class ClientQuotas implements Quotas {
 
     private synchronized int take(Bucket bucket, long amount) {
         long now = nanos.getAsLong();
-        long debt = Math.max(-SECOND, paidAt.getOrDefault(bucket, now - SECOND) - now);
-        debt = (long) Math.min((double) LONGEST_DEBT, debt + amount / bucket.rate() * SECOND);
+        boolean isMutation = bucket.type() == QuotaType.CONTROLLER_MUTATION_RATE;
+        long burst = isMutation ? MUTATION_BURST : SECOND;
+        long debt = Math.max(-burst, paidAt.getOrDefault(bucket, now - burst) - now);
+        debt = (long) Math.min(
+                (double) (isMutation ? LONGEST_MUTATION_DEBT : LONGEST_DEBT), debt + amount / bucket.rate() * SECOND);
         paidAt.putLast(bucket, now + debt);
         if (paidAt.size() > MOST_BUCKETS) {
             paidAt.pollFirstEntry();

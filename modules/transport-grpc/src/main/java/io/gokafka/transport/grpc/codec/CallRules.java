@@ -4,6 +4,7 @@ import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterLogLevels;
+import io.gokafka.api.request.AlterPrefixLimits;
 import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
 import io.gokafka.api.request.AlterSchemaConfig;
@@ -12,6 +13,7 @@ import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.CancelRestore;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CheckPrefixLimits;
 import io.gokafka.api.request.CheckRestore;
 import io.gokafka.api.request.CheckSchema;
 import io.gokafka.api.request.CheckShareGroup;
@@ -91,6 +93,7 @@ final class CallRules {
             ImportState.class,
             SyncLinkSchemas.class,
             AlterLogLevels.class,
+            AlterPrefixLimits.class,
             AlterQuotas.class,
             AlterReplicationFactor.class,
             AlterThrottle.class,
@@ -120,6 +123,7 @@ final class CallRules {
             PinPartitions.class,
             AlterSchemaConfig.class,
             AlterSchemaMode.class,
+            CheckPrefixLimits.class,
             CheckRestore.class,
             CheckSchema.class,
             RaiseFeatureLevel.class,

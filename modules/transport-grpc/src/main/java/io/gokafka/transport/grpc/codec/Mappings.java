@@ -12,6 +12,7 @@ import io.gokafka.transport.grpc.proto.BackupsGrpc;
 import io.gokafka.transport.grpc.proto.BalanceGrpc;
 import io.gokafka.transport.grpc.proto.ClusterGrpc;
 import io.gokafka.transport.grpc.proto.GroupsGrpc;
+import io.gokafka.transport.grpc.proto.LimitsGrpc;
 import io.gokafka.transport.grpc.proto.LinksGrpc;
 import io.gokafka.transport.grpc.proto.ListOffsetsRequest;
 import io.gokafka.transport.grpc.proto.ListOffsetsResponse;
@@ -55,6 +56,7 @@ public final class Mappings {
             BalanceGrpc.getServiceDescriptor(),
             ClusterGrpc.getServiceDescriptor(),
             GroupsGrpc.getServiceDescriptor(),
+            LimitsGrpc.getServiceDescriptor(),
             LinksGrpc.getServiceDescriptor(),
             LogGrpc.getServiceDescriptor(),
             MonitoringGrpc.getServiceDescriptor(),

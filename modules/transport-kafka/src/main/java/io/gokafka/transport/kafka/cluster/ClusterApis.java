@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Quotas;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Api;
 import java.util.ArrayList;
@@ -11,21 +12,21 @@ public final class ClusterApis {
     private ClusterApis() {}
 
     /** All of them. */
-    public static List<Api<?>> all(Requests requests, TopicDirectory topics) {
+    public static List<Api<?>> all(Requests requests, TopicDirectory topics, Quotas quotas) {
         List<Api<?>> all = new ArrayList<>();
         all.add(new MetadataApi(requests));
-        admin(requests, topics).forEach(api -> all.add(new AdminApi<>(requests, api)));
+        admin(requests, topics, quotas).forEach(api -> all.add(new AdminApi<>(requests, api)));
         return List.copyOf(all);
     }
 
-    private static List<Api<?>> admin(Requests requests, TopicDirectory topics) {
+    private static List<Api<?>> admin(Requests requests, TopicDirectory topics, Quotas quotas) {
         return List.of(
                 new DescribeClusterApi(requests),
                 new DescribeQuorumApi(requests),
                 new DescribeTopicPartitionsApi(requests),
-                new CreateTopicsApi(requests),
-                new DeleteTopicsApi(requests, topics),
-                new CreatePartitionsApi(requests),
+                new CreateTopicsApi(requests, quotas),
+                new DeleteTopicsApi(requests, topics, quotas),
+                new CreatePartitionsApi(requests, quotas),
                 new DeleteRecordsApi(requests),
                 new DescribeConfigsApi(requests),
                 new IncrementalAlterConfigsApi(requests),

@@ -4,6 +4,7 @@ import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
@@ -24,16 +25,22 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Gives topics more partitions. */
 final class CreatePartitionsApi extends AbstractApi<CreatePartitionsRequestData> {
-    private final Requests requests;
+    /** From there on clients retry a throttled topic. */
+    private static final short THROTTLING = 3;
 
-    CreatePartitionsApi(Requests requests) {
+    private final Requests requests;
+    private final Quotas quotas;
+
+    CreatePartitionsApi(Requests requests, Quotas quotas) {
         super(ApiKeys.CREATE_PARTITIONS, 0, 3);
         this.requests = requests;
+        this.quotas = quotas;
     }
 
     @Override
     public CompletableFuture<CreatePartitionsResponseData> answer(CreatePartitionsRequestData request, Call call)
             throws InterruptedException {
+        MutationThrottle throttle = MutationThrottle.begin(quotas, call, THROTTLING, request.validateOnly());
         Set<String> duplicates = Answers.duplicates(request.topics().stream().map(CreatePartitionsTopic::name));
         boolean placed = request.topics().stream().anyMatch(topic -> topic.assignments() != null);
         Supplier<KafkaBrokers> brokers = placed ? KafkaBrokers.asking(requests, call) : KafkaBrokers.unasked();
@@ -44,8 +51,13 @@ final class CreatePartitionsApi extends AbstractApi<CreatePartitionsRequestData>
                         ErrorCode.INVALID_REQUEST, "topic '" + name + "' is named twice in the request")))));
         request.topics().stream()
                 .filter(topic -> !duplicates.contains(topic.name()))
-                .forEach(topic -> results.add(create(topic, brokers, request, call)));
-        return Answers.all(results).thenApply(done -> new CreatePartitionsResponseData().setResults(done));
+                .forEach(topic -> results.add(throttle.refusal()
+                        .map(why -> throttled(topic.name(), why))
+                        .orElseGet(() -> create(topic, brokers, request, call))));
+        return Answers.all(results)
+                .thenApply(done -> new CreatePartitionsResponseData()
+                        .setThrottleTimeMs(throttle.millis())
+                        .setResults(done));
     }
 
     private CompletableFuture<CreatePartitionsTopicResult> create(
@@ -84,6 +96,13 @@ final class CreatePartitionsApi extends AbstractApi<CreatePartitionsRequestData>
                         .map(assignment -> brokers.get().replicas(assignment.brokerIds()))
                         .toList(),
                 validateOnly);
+    }
+
+    private static CompletableFuture<CreatePartitionsTopicResult> throttled(String name, String why) {
+        return CompletableFuture.completedFuture(new CreatePartitionsTopicResult()
+                .setName(name)
+                .setErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code())
+                .setErrorMessage(why));
     }
 
     private static CreatePartitionsTopicResult failed(String name, Failure failure) {

@@ -7,6 +7,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
@@ -33,16 +34,22 @@ final class CreateTopicsApi extends AbstractApi<CreateTopicsRequestData> {
     /** From there on the settings of new topics are told. */
     private static final short SETTINGS = 5;
 
-    private final Requests requests;
+    /** From there on clients retry a throttled topic. */
+    private static final short THROTTLING = 6;
 
-    CreateTopicsApi(Requests requests) {
+    private final Requests requests;
+    private final Quotas quotas;
+
+    CreateTopicsApi(Requests requests, Quotas quotas) {
         super(ApiKeys.CREATE_TOPICS, 2, 7);
         this.requests = requests;
+        this.quotas = quotas;
     }
 
     @Override
     public CompletableFuture<CreateTopicsResponseData> answer(CreateTopicsRequestData request, Call call)
             throws InterruptedException {
+        MutationThrottle throttle = MutationThrottle.begin(quotas, call, THROTTLING, request.validateOnly());
         Set<String> duplicates = Answers.duplicates(request.topics().stream().map(CreatableTopic::name));
         NewTopics newTopics = newTopics(request, call);
         List<CompletableFuture<CreatableTopicResult>> results = new ArrayList<>();
@@ -52,9 +59,12 @@ final class CreateTopicsApi extends AbstractApi<CreateTopicsRequestData> {
                         ErrorCode.INVALID_REQUEST, "topic '" + name + "' is named twice in the request")))));
         request.topics().stream()
                 .filter(topic -> !duplicates.contains(topic.name()))
-                .forEach(topic -> results.add(create(topic, newTopics, request, call)));
+                .forEach(topic -> results.add(throttle.refusal()
+                        .map(why -> throttled(topic.name(), why))
+                        .orElseGet(() -> create(topic, newTopics, request, call))));
         return Answers.all(results)
                 .thenApply(created -> new CreateTopicsResponseData()
+                        .setThrottleTimeMs(throttle.millis())
                         .setTopics(new CreatableTopicResultCollection(created.iterator())));
     }
 
@@ -127,6 +137,14 @@ final class CreateTopicsApi extends AbstractApi<CreateTopicsRequestData> {
                 .setValue(entry.value().orElse(null))
                 .setReadOnly(entry.readOnly())
                 .setConfigSource(ConfigValues.source(entry.source()));
+    }
+
+    private static CompletableFuture<CreatableTopicResult> throttled(String name, String why) {
+        return CompletableFuture.completedFuture(new CreatableTopicResult()
+                .setName(name)
+                .setErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code())
+                .setErrorMessage(why)
+                .setConfigs(null));
     }
 
     private static CreatableTopicResult failed(String name, Failure failure) {

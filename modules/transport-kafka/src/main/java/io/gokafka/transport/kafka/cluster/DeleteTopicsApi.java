@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Quotas;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
@@ -31,31 +32,42 @@ final class DeleteTopicsApi extends AbstractApi<DeleteTopicsRequestData> {
     /** From there on topics are named by ids too. */
     private static final short TOPIC_IDS = 6;
 
+    /** From there on clients retry a throttled topic. */
+    private static final short THROTTLING = 5;
+
     private final Requests requests;
+    private final Quotas quotas;
     private final TopicDirectory topics;
 
-    DeleteTopicsApi(Requests requests, TopicDirectory topics) {
+    DeleteTopicsApi(Requests requests, TopicDirectory topics, Quotas quotas) {
         super(ApiKeys.DELETE_TOPICS, 1, TOPIC_IDS);
         this.requests = requests;
+        this.quotas = quotas;
         this.topics = topics;
     }
 
     @Override
-    public CompletableFuture<DeleteTopicsResponseData> answer(DeleteTopicsRequestData request, Call call) {
+    public CompletableFuture<DeleteTopicsResponseData> answer(DeleteTopicsRequestData request, Call call)
+            throws InterruptedException {
+        MutationThrottle throttle = MutationThrottle.begin(quotas, call, THROTTLING, false);
         List<Doomed> named = call.version() < TOPIC_IDS
                 ? request.topicNames().stream().map(topic -> named(topic, call)).toList()
                 : request.topics().stream().map(topic -> named(topic, call)).toList();
         Set<String> duplicates = Answers.duplicates(named.stream().flatMap(topic -> topic.name().stream()));
         List<CompletableFuture<DeletableTopicResult>> results = named.stream()
                 .distinct()
-                .map(topic -> delete(topic, duplicates, request.timeoutMs(), call))
+                .map(topic -> throttle.refusal()
+                        .map(why -> throttled(topic, why))
+                        .orElseGet(() -> delete(topic, duplicates, request.timeoutMs(), call)))
                 .toList();
         return Answers.all(results).thenApply(done -> {
             // The table must not grow, which is very slow for unknown ids: their results have no name, so they all
             // collide.
             DeletableTopicResultCollection all = new DeletableTopicResultCollection(done.size() + 1);
             all.addAll(done);
-            return new DeleteTopicsResponseData().setResponses(all);
+            return new DeleteTopicsResponseData()
+                    .setThrottleTimeMs(throttle.millis())
+                    .setResponses(all);
         });
     }
 
@@ -141,6 +153,12 @@ final class DeleteTopicsApi extends AbstractApi<DeleteTopicsRequestData> {
 
     private static DeletableTopicResult result(Doomed topic) {
         return new DeletableTopicResult().setName(topic.name().orElse(null)).setTopicId(topic.id());
+    }
+
+    private static CompletableFuture<DeletableTopicResult> throttled(Doomed topic, String why) {
+        return CompletableFuture.completedFuture(result(topic)
+                .setErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code())
+                .setErrorMessage(why));
     }
 
     private static DeletableTopicResult failed(Doomed topic, Failure failure) {

@@ -1,5 +1,6 @@
 package io.gokafka.transport.kafka.cluster;
 
+import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.VersionCheck;
 import io.gokafka.transport.kafka.api.World;
 import java.util.stream.Stream;
@@ -10,6 +11,8 @@ class ClusterApisTest {
     @TestFactory
     Stream<DynamicTest> everyVersionOfEveryApiCanBeReadAndAnswered() {
         return VersionCheck.tests(
-                requests -> ClusterApis.all(requests, World.TOPICS), ClusterSamples::request, ClusterSamples::broker);
+                requests -> ClusterApis.all(requests, World.TOPICS, Quotas.NONE),
+                ClusterSamples::request,
+                ClusterSamples::broker);
     }
 }

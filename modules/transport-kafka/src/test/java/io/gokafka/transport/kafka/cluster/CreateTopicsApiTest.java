@@ -9,6 +9,7 @@ import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Uuids;
 import io.gokafka.transport.kafka.api.Wire;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class CreateTopicsApiTest {
     private final Asked broker = ClusterSamples.broker();
-    private final CreateTopicsApi api = new CreateTopicsApi(broker);
+    private final CreateTopicsApi api = new CreateTopicsApi(broker, Quotas.NONE);
 
     @Test
     void minusOneLeavesTheChoiceToTheCluster() {

@@ -10,6 +10,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
+import io.gokafka.api.security.Quotas;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Uuids;
@@ -41,9 +42,9 @@ import org.junit.jupiter.api.Test;
 
 class TopicChangesTest {
     private final Asked broker = ClusterSamples.broker();
-    private final DeleteTopicsApi deleteTopics = new DeleteTopicsApi(broker, World.TOPICS);
+    private final DeleteTopicsApi deleteTopics = new DeleteTopicsApi(broker, World.TOPICS, Quotas.NONE);
     private final DeleteRecordsApi deleteRecords = new DeleteRecordsApi(broker);
-    private final CreatePartitionsApi createPartitions = new CreatePartitionsApi(broker);
+    private final CreatePartitionsApi createPartitions = new CreatePartitionsApi(broker, Quotas.NONE);
 
     @Test
     void topicIsDeletedByItsIdAndToldByItsName() {
@@ -99,8 +100,8 @@ class TopicChangesTest {
         };
         DeleteTopicsRequestData request =
                 new DeleteTopicsRequestData().setTopicNames(List.of("orders")).setTimeoutMs(1);
-        DeleteTopicsResponseData answer =
-                Wire.call(DeleteTopicsResponseData.class, new DeleteTopicsApi(silent, World.TOPICS), request, 5);
+        DeleteTopicsResponseData answer = Wire.call(
+                DeleteTopicsResponseData.class, new DeleteTopicsApi(silent, World.TOPICS, Quotas.NONE), request, 5);
 
         assertEquals(
                 Errors.REQUEST_TIMED_OUT.code(),

@@ -28,6 +28,7 @@ import io.gokafka.broker.feature.backups.store.Uploaded;
 import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.DeletionGuards;
+import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.topic.Tiering;
@@ -89,6 +90,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         checkTiering(plan);
         checkRoom(checkTopics(plan));
         checkPartitions(plan);
+        checkLimits(plan);
         checkObjects(plan, archive, notes);
         StoreChecks.requireShared(
                 cluster(),
@@ -284,6 +286,17 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
                     .sum();
         }
         cluster().kernel().metadata().checkRoomForReplicas(added);
+    }
+
+    /** Checks all topics together, and only here: a refusal after {@code --replace} has deleted a topic would leave that topic deleted. */
+    private void checkLimits(RestorePlan plan) {
+        ClusterImage image = cluster().image();
+        List<TopicPlan.Topic> topics = plan.topics().stream()
+                .map(topic -> plan.creation(topic, image, ownStore.exists()))
+                .map(each ->
+                        new TopicPlan.Topic(each.name(), each.partitions(), each.replicationFactor(), each.configs()))
+                .toList();
+        TopicPlan.check(image, topics, cluster().kernel().metadata().defaultRetention());
     }
 
     /** A broker keeps at most one replica of each partition. A broker that does not tell its space may have enough. */

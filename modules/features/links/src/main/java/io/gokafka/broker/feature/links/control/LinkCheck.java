@@ -18,6 +18,7 @@ import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.feature.links.metadata.LinkRecord.LinkSet;
 import io.gokafka.broker.feature.links.metadata.LinkSource;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.TwoReplicas;
@@ -62,6 +63,7 @@ final class LinkCheck {
     private final List<String> obstacles = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
     private final Set<String> tiered = new TreeSet<>();
+    private final Map<String, Map<String, String>> copiedSettings = new HashMap<>();
 
     /** The topics by what the source has refused for them. */
     private final Map<String, Set<String>> refused = new TreeMap<>();
@@ -89,6 +91,7 @@ final class LinkCheck {
         checkRoom(names);
         checkReplicas(names);
         checkSettings(names);
+        checkLimits(topics);
         List<CheckLink.Topic> sized = measure(topics, clusterId);
         refused.forEach(
                 (why, which) -> obstacles.add("The source refuses to give " + LinkErrors.some(which) + ": " + why));
@@ -181,6 +184,7 @@ final class LinkCheck {
                     findings.addAll(CopiedSettings.of(
                                     settings, hasSchemas, kernel.metadata().allowsTiering())
                             .findings(topic));
+                    copiedSettings.put(topic, CopiedSettings.ofNewCopy(settings, hasSchemas, false, 1));
                     if (Tiering.isOnIn(settings.effective())) {
                         tiered.add(topic);
                     }
@@ -193,6 +197,21 @@ final class LinkCheck {
                                 topic));
                     }
                 }));
+    }
+
+    private void checkLimits(List<SourceTopics.Topic> topics) {
+        int factor = scope.replicationFactor() > 0
+                ? scope.replicationFactor()
+                : kernel.metadata().defaultReplicationFactor();
+        List<TopicPlan.Topic> copies = topics.stream()
+                .map(topic -> new TopicPlan.Topic(
+                        topic.name(), topic.partitions(), factor, copiedSettings.getOrDefault(topic.name(), Map.of())))
+                .toList();
+        try {
+            TopicPlan.check(image, copies, kernel.metadata().defaultRetention());
+        } catch (RequestException e) {
+            obstacles.add("The copies do not fit: " + LinkErrors.text(e));
+        }
     }
 
     private List<CheckLink.Topic> measure(List<SourceTopics.Topic> topics, String clusterId) {

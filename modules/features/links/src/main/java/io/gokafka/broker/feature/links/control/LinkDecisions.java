@@ -21,6 +21,7 @@ import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.metadata.DelayRules;
 import io.gokafka.broker.metadata.DeletionGuards;
+import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.text.Wildcards;
@@ -327,6 +328,7 @@ final class LinkDecisions {
         if (ScheduledRecords.targetOf(configs).isPresent()) {
             image.level().require(FeatureLevel.GUARDS, "schedule topics");
         }
+        TopicPlan.check(image, List.of(TopicPlan.Topic.of(topic.get()).with(configs)), usual);
         return DelayRules.configure(topic.get(), configs, image.level(), usual, now);
     }
 }

@@ -59,7 +59,7 @@ final class StateCopier {
     /** Throws {@link IllegalStateException} when a feature has portable state that no link would copy. */
     static void checkKinds(PortableStates states) {
         for (PortableState<?> state : states.all()) {
-            if (!KINDS.contains(state.type())) {
+            if (state.isCopiedByLinks() && !KINDS.contains(state.type())) {
                 throw new IllegalStateException("links do not read the state " + state.kind() + " of their sources");
             }
         }

@@ -141,7 +141,10 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
         Optional<UUID> sourceId = Optional.of(topic.id()).filter(id -> !id.equals(SourceTopics.NO_ID));
         int factor = link.scope().replicationFactor();
         MetadataAccess metadata = cluster.kernel().metadata();
-        CreateTopic trial = new CreateTopic(topic.name(), topic.partitions(), factor, Map.of(), true);
+        // With the default retention, the trial could break a limit that the copy keeps.
+        Map<String, String> retention = new HashMap<>(CopiedSettings.ofNewCopy(settings, hasSchemas, canTier(), 1));
+        retention.keySet().retainAll(Set.of("retention.ms", "cleanup.policy"));
+        CreateTopic trial = new CreateTopic(topic.name(), topic.partitions(), factor, retention, true);
         int replicas = cluster.committed(metadata.createTopic(trial))
                 .initialVoters()
                 .getFirst()

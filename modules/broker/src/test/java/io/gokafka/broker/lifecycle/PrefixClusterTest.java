@@ -1,0 +1,154 @@
+package io.gokafka.broker.lifecycle;
+
+import static io.gokafka.api.request.PrefixLimit.MAX_BYTES;
+import static io.gokafka.api.request.PrefixLimit.MAX_PARTITIONS;
+import static io.gokafka.api.request.PrefixLimit.MAX_RETENTION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.AlterPrefixLimits;
+import io.gokafka.api.request.AlterQuotas;
+import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.CreateLink;
+import io.gokafka.api.request.CreatePartitions;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteRecords;
+import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeLinks;
+import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.LinkScope;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.api.request.Produce;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.security.QuotaEntity;
+import io.gokafka.api.security.QuotaType;
+import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.tck.consensus.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The limits of prefixes with several brokers, links and automatic creation. */
+final class PrefixClusterTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final String ORDERS = "shop.orders";
+
+    @TempDir
+    private Path folder;
+
+    /** The file storage counts deleted records until their segment is gone. */
+    @Test
+    void theBytesOfAllLeadersCountOnceAndEmptyingMakesRoomAfterAnElection() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 3, Map.of("storage", "file"))) {
+            limit(cluster, Map.of(MAX_BYTES, 25_000L));
+            cluster.retry(new CreateTopic(ORDERS, 3, 3, Map.of("retention.ms", "-1"), false));
+            IntStream.range(0, 3).forEach(partition -> cluster.retry(write(partition, 10_000)));
+            await(cluster, each -> each.isFull() && each.bytes() / 10_000 == 3 && each.unmeasuredPartitions() == 0);
+
+            cluster.stopMetadataLeader();
+            assertTrue(cluster.ask(new DescribePrefixLimits())
+                    .prefixes()
+                    .getFirst()
+                    .isFull());
+            cluster.retry(new DeleteRecords(ORDERS, 0, 1, TIMEOUT));
+            assertEquals(1, cluster.retry(write(0, 2_000)).baseOffset());
+            await(cluster, each -> !each.isFull() && each.bytes() >= 22_000);
+        }
+    }
+
+    @Test
+    void aLinkAndAFirstUseKeepTheLimits() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            limit(cluster, Map.of(MAX_PARTITIONS, 1L, MAX_RETENTION, 3_600_000L));
+            cluster.source.createTopic(ORDERS, 1, Map.of("retention.ms", "3600000"));
+            cluster.ask(new CreateLink("old", cluster.contact, LinkScope.ofTopics(ORDERS), 0));
+            await(cluster, each -> each.partitions() == 1);
+
+            cluster.source.createTopic("shop.more", 1, Map.of());
+            assertTrue(cluster.ask(new CheckLink(cluster.contact, LinkScope.ofTopics("shop.more")))
+                    .obstacles()
+                    .toString()
+                    .contains("max-partitions"));
+            cluster.source.configure(ORDERS, "retention.ms", "-1");
+            awaitProblem(cluster, "max-retention");
+            cluster.source.growTo(ORDERS, 2);
+            awaitProblem(cluster, "max-partitions");
+            assertEquals(List.of(ErrorCode.STATE_LIMIT_REACHED), firstUse(cluster, "shop.new"));
+        }
+    }
+
+    @Test
+    void onlyPartitionsThatComeOrGoCountForTheMutationRate() {
+        try (LinkedBrokers cluster = new LinkedBrokers(folder, 1)) {
+            // The burst is 0.011 partitions, so each change leaves a debt. A new rate begins without debt.
+            rate(cluster, 0.001);
+            cluster.ask(new CreateTopic("a", 1, 1, Map.of(), true));
+            assertEquals(
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
+                    cluster.refusal(new CreateTopic("a", 1, 9, Map.of(), false)).code());
+
+            List<Request<?>> changes = List.of(
+                    new CreateTopic("a", 1, 1, Map.of(), false),
+                    new CreatePartitions("a", 2, List.of(), false),
+                    new DeleteTopic("a"),
+                    new Metadata(List.of("a"), false, true));
+            for (Request<?> change : changes) {
+                cluster.ask(change);
+                assertTrue(
+                        cluster.refusal(new CreateTopic("b", 1, 1, Map.of(), false))
+                                .message()
+                                .contains("controller_mutation_rate"),
+                        change::toString);
+                assertEquals(List.of(ErrorCode.OVERLOADED), firstUse(cluster, "b"));
+                rate(cluster, 0.001 * (2 + changes.indexOf(change)));
+            }
+        }
+    }
+
+    private static List<ErrorCode> firstUse(LinkedBrokers cluster, String topic) {
+        return cluster.ask(new Metadata(List.of(topic), false, true)).failures().values().stream()
+                .map(Failure::code)
+                .toList();
+    }
+
+    private static void rate(LinkedBrokers cluster, double rate) {
+        cluster.retry(new AlterQuotas(
+                new QuotaEntity(Optional.of(QuotaEntity.DEFAULT), Optional.empty()),
+                Map.of(QuotaType.CONTROLLER_MUTATION_RATE, rate),
+                List.of(),
+                false));
+    }
+
+    private static void limit(LinkedBrokers cluster, Map<PrefixLimit, Long> limits) {
+        cluster.retry(new AlterPrefixLimits("shop.", limits, List.of(), false));
+    }
+
+    private static Produce write(int partition, int bytes) {
+        return new Produce(ORDERS, partition, Acks.ALL, TestBatches.plain("x".repeat(bytes)), TIMEOUT);
+    }
+
+    private static void await(LinkedBrokers cluster, Predicate<DescribePrefixLimits.Prefix> wanted) {
+        Await.until(
+                "all brokers know the use",
+                () -> cluster.askAll(new DescribePrefixLimits()).stream()
+                        .allMatch(each -> each.prefixes().stream().anyMatch(wanted)));
+    }
+
+    private static void awaitProblem(LinkedBrokers cluster, String limit) {
+        Await.until(
+                "the link names " + limit,
+                () -> cluster.ask(new DescribeLinks(Optional.of("old")))
+                        .toString()
+                        .contains(limit));
+    }
+}

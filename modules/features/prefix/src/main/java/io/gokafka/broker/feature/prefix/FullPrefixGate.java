@@ -1,0 +1,57 @@
+package io.gokafka.broker.feature.prefix;
+
+import io.gokafka.api.record.RawRecord;
+import io.gokafka.api.record.RawRecords;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.metadata.MetadataAccess;
+import io.gokafka.broker.partition.AppendCheck;
+import io.gokafka.broker.partition.AppendGate;
+import io.gokafka.broker.partition.Decompression;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Refuses new records under a full prefix. Tombstones pass in a compacted topic, which has no other way to delete. Safe for use by several threads. */
+record FullPrefixGate(MetadataAccess metadata, LocalSizes sizes) implements AppendGate {
+    @Override
+    public Optional<AppendCheck> checkOf(String topic) {
+        Prefixes prefixes = Prefixes.of(metadata.image());
+        return prefixes.isAnyFull()
+                ? prefixes.covering(topic).stream()
+                        .filter(Prefix::isFull)
+                        .findFirst()
+                        .map(this::refusing)
+                : Optional.empty();
+    }
+
+    private AppendCheck refusing(Prefix full) {
+        return (partition, config, batch, _) -> {
+            if (!config.cleanup().compacts() || !Decompression.withRecords(batch, FullPrefixGate::areTombstones)) {
+                throw new RequestException(
+                        ErrorCode.STATE_LIMIT_REACHED, why("topic '" + partition.topic() + "'", full));
+            }
+        };
+    }
+
+    /** Says why something takes no records, with the remedies. */
+    String why(String subject, Prefix full) {
+        return full.refusal(
+                String.format(
+                        Locale.ROOT,
+                        "%s takes no new records: the prefix stores %,d bytes",
+                        subject,
+                        sizes.bytes(full)),
+                PrefixLimit.MAX_BYTES,
+                "Delete records or topics, or shorten their retention");
+    }
+
+    private static boolean areTombstones(RawRecords records) {
+        for (RawRecord record : records) {
+            if (!record.isTombstone()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,103 @@
+package io.gokafka.broker.feature.prefix;
+
+import io.gokafka.api.request.CheckPrefixLimits;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.TopicPlan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Judges a change of topics by the limits of partitions, retention and replication. A topic may be older than a limit. So a change is refused only
+ * if it leads further beyond a limit, and each step back towards the limit is allowed. Pure.
+ */
+final class LimitRules {
+    private final ClusterImage image;
+    private final Retentions retentionBefore;
+    private final Retentions retentionAfter;
+
+    /** By prefix, the partitions with those of the plan's earlier topics. */
+    private final Map<String, Long> partitions = new HashMap<>();
+
+    private LimitRules(ClusterImage image, TopicPlan plan) {
+        this.image = image;
+        this.retentionBefore = new Retentions(image.brokerConfigs(), plan.usual());
+        this.retentionAfter = new Retentions(plan.defaults(), plan.usual());
+    }
+
+    static Optional<CheckPrefixLimits.Violation> firstViolation(ClusterImage image, Prefixes prefixes, TopicPlan plan) {
+        LimitRules rules = new LimitRules(image, plan);
+        for (TopicPlan.Topic topic : plan.topics()) {
+            for (Prefix prefix : prefixes.covering(topic.name())) {
+                Optional<String> refusal = rules.judge(prefix, topic);
+                if (refusal.isPresent()) {
+                    return Optional.of(new CheckPrefixLimits.Violation(topic.name(), refusal.get()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> judge(Prefix prefix, TopicPlan.Topic after) {
+        if (image.isInternal(after.name())) {
+            return Optional.empty();
+        }
+        Optional<TopicPlan.Topic> before = image.topic(after.name()).map(TopicPlan.Topic::of);
+        List<Integer> factorsBefore = before.map(TopicPlan.Topic::factors).orElse(List.of());
+        return partitions(prefix, after, after.factors().size() - factorsBefore.size())
+                .or(() -> replication(prefix, after, factorsBefore))
+                .or(() -> retention(prefix, after, before));
+    }
+
+    private Optional<String> partitions(Prefix prefix, TopicPlan.Topic topic, int added) {
+        if (added == 0) {
+            return Optional.empty();
+        }
+        long total = partitions.computeIfAbsent(prefix.name(), this::presentPartitions) + added;
+        partitions.put(prefix.name(), total);
+        return added < 0 || total <= prefix.limit(PrefixLimit.MAX_PARTITIONS)
+                ? Optional.empty()
+                : Optional.of(prefix.refusal(
+                        "topic '" + topic.name() + "' would bring its prefix from " + presentPartitions(prefix.name())
+                                + " to " + total + " partitions",
+                        PrefixLimit.MAX_PARTITIONS,
+                        "Ask for fewer partitions, or delete topics"));
+    }
+
+    private long presentPartitions(String prefix) {
+        return image.topics().values().stream()
+                .filter(topic -> topic.name().startsWith(prefix) && !topic.isInternal())
+                .mapToLong(ClusterImage.Topic::partitionCount)
+                .sum();
+    }
+
+    private static Optional<String> replication(Prefix prefix, TopicPlan.Topic topic, List<Integer> before) {
+        long least = prefix.limit(PrefixLimit.MIN_REPLICATION_FACTOR);
+        for (int partition = 0; partition < topic.factors().size(); partition++) {
+            int factor = topic.factors().get(partition);
+            if (factor < least && (partition >= before.size() || factor < before.get(partition))) {
+                return Optional.of(prefix.refusal(
+                        "partition " + topic.name() + "-" + partition + " would have the replication factor " + factor,
+                        PrefixLimit.MIN_REPLICATION_FACTOR,
+                        "Give the topic a higher factor"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> retention(Prefix prefix, TopicPlan.Topic topic, Optional<TopicPlan.Topic> before) {
+        long millis = retentionAfter.longest(topic.configs());
+        if (millis <= prefix.limit(PrefixLimit.MAX_RETENTION)
+                || before.filter(old -> millis <= retentionBefore.longest(old.configs()))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(prefix.refusal(
+                "topic '" + topic.name() + "' would keep records " + Retentions.text(millis),
+                PrefixLimit.MAX_RETENTION,
+                "Set the topic's " + Retentions.SETTING + " to at most " + prefix.limit(PrefixLimit.MAX_RETENTION)
+                        + ", with a cleanup.policy that deletes"));
+    }
+}

@@ -1,0 +1,115 @@
+package io.gokafka.broker.feature.prefix;
+
+import io.gokafka.api.request.AlterPrefixLimits;
+import io.gokafka.api.request.CheckPrefixLimits;
+import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
+import io.gokafka.broker.config.TopicKeys;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.MetadataAccess;
+import io.gokafka.broker.metadata.TopicPlan;
+import io.gokafka.broker.request.Kernel;
+import io.gokafka.broker.request.RequestRouter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Answers the requests about the limits of prefixes. Safe for use by several threads. */
+record PrefixHandlers(Kernel kernel, PrefixReport report) {
+    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
+
+    /** Bounds the memory and the time of one check. No cluster holds so many partitions. */
+    private static final int MOST_CHECKED_PARTITIONS = 1_000_000;
+
+    void addTo(RequestRouter router) {
+        router.addBlocking(AlterPrefixLimits.class, this::alter);
+        router.addBlocking(CheckPrefixLimits.class, (request, _) -> check(request));
+        router.addBlocking(
+                DescribePrefixLimits.class,
+                (_, client) -> new DescribePrefixLimits.Result(report.describe(topic ->
+                        !kernel.security().ports().rights().isDenied(client, Right.topic(Operation.DESCRIBE, topic)))));
+    }
+
+    /** Waits until this broker knows the change, so that the client's next request sees the change. */
+    private AlterPrefixLimits.Result alter(AlterPrefixLimits request, RequestContext client)
+            throws InterruptedException {
+        MetadataAccess metadata = kernel.metadata();
+        PrefixDecisions.requireLevel(metadata.image()); // a leader of an earlier version could not name the remedy
+        AlterPrefixLimits.Result done = kernel.leader()
+                .apply(
+                        request,
+                        () -> metadata.change(image -> PrefixDecisions.alter(image, request))
+                                .thenApply(_ -> new AlterPrefixLimits.Result()),
+                        client);
+        metadata.await(
+                image -> request.validateOnly()
+                        || isApplied(Prefixes.of(image).get(request.prefix()).limits(), request),
+                SEEN_WITHIN);
+        return done;
+    }
+
+    private static boolean isApplied(Map<PrefixLimit, Long> limits, AlterPrefixLimits request) {
+        return limits.entrySet().containsAll(request.set().entrySet())
+                && Collections.disjoint(limits.keySet(), request.remove());
+    }
+
+    private CheckPrefixLimits.Result check(CheckPrefixLimits request) {
+        ClusterImage image = kernel.metadata().image();
+        if (request.changes().size() > Prefixes.MOST) {
+            throw tooLarge(Prefixes.MOST + " prefixes");
+        }
+        Prefixes prefixes = Prefixes.of(image);
+        for (AlterPrefixLimits change : request.changes()) {
+            prefixes = prefixes.with(PrefixDecisions.altered(prefixes, change));
+        }
+        List<TopicPlan.Topic> topics = new ArrayList<>();
+        int partitions = 0;
+        for (CheckPrefixLimits.Topic wanted : request.topics()) {
+            if (!prefixes.covering(wanted.name()).isEmpty()) {
+                topics.add(planned(image, wanted));
+                partitions += topics.getLast().factors().size();
+            }
+            if (partitions > MOST_CHECKED_PARTITIONS) {
+                throw tooLarge(MOST_CHECKED_PARTITIONS + " partitions");
+            }
+        }
+        TopicPlan plan =
+                new TopicPlan(topics, image.brokerConfigs(), kernel.metadata().defaultRetention());
+        return new CheckPrefixLimits.Result(LimitRules.firstViolation(image, prefixes, plan));
+    }
+
+    private TopicPlan.Topic planned(ClusterImage image, CheckPrefixLimits.Topic wanted) {
+        if (wanted.partitions() < 0 || wanted.partitions() > TopicKeys.MAX_PARTITIONS) {
+            throw new RequestException(
+                    ErrorCode.INVALID_PARTITIONS,
+                    "a topic has 1 to " + TopicKeys.MAX_PARTITIONS + " partitions, not " + wanted.partitions());
+        }
+        Optional<ClusterImage.Topic> present = image.topic(wanted.name());
+        if (present.isEmpty()) {
+            return new TopicPlan.Topic(
+                    wanted.name(),
+                    wanted.partitions() == 0 ? kernel.metadata().defaultPartitions() : wanted.partitions(),
+                    wanted.replicationFactor() == 0
+                            ? kernel.metadata().defaultReplicationFactor()
+                            : wanted.replicationFactor(),
+                    wanted.configs());
+        }
+        Map<String, String> configs =
+                new HashMap<>(wanted.replace() ? Map.of() : present.get().configs());
+        configs.putAll(wanted.configs());
+        return TopicPlan.Topic.of(present.get()).grownTo(wanted.partitions()).with(configs);
+    }
+
+    private static RequestException tooLarge(String most) {
+        return new RequestException(ErrorCode.INVALID_REQUEST, "one check takes at most " + most + ": ask for less");
+    }
+}

@@ -1,0 +1,47 @@
+package io.gokafka.broker.feature.prefix;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.broker.dynamic.BrokerConfigs;
+import io.gokafka.broker.topic.TopicConfig;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How long topics keep their records under some defaults. Pure.
+ *
+ * @param usual the retention of this broker's configuration file
+ */
+record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
+    static final String SETTING = "retention.ms";
+    private static final Set<String> SETTINGS = Set.of(SETTING, "cleanup.policy");
+
+    /**
+     * The longest retention on any broker, in milliseconds; {@link Long#MAX_VALUE} for no limit. A topic that is only compacted has 0: the topic
+     * holds a state, such as a changelog or schedules, and no retention applies.
+     */
+    long longest(Map<String, String> configs) {
+        return defaults.byBroker().keySet().stream()
+                .mapToLong(broker -> on(Optional.of(broker), configs))
+                .reduce(on(Optional.empty(), configs), Math::max);
+    }
+
+    private long on(Optional<BrokerId> broker, Map<String, String> configs) {
+        Map<String, String> values = new HashMap<>(defaults.under(configs, broker));
+        values.keySet().retainAll(SETTINGS);
+        TopicConfig config = TopicConfig.defaults(LogConfig.DEFAULT, 1, usual).with(values);
+        if (!config.cleanup().deletes()) {
+            return config.cleanup().compacts() ? 0 : Long.MAX_VALUE;
+        }
+        return config.retention().maxAgeMillis() < 0
+                ? Long.MAX_VALUE
+                : config.retention().maxAgeMillis();
+    }
+
+    static String text(long millis) {
+        return millis == Long.MAX_VALUE ? "forever" : "for " + PrefixLimit.MAX_RETENTION.text(millis);
+    }
+}

@@ -1,0 +1,63 @@
+package io.gokafka.broker.metadata;
+
+import io.gokafka.api.request.AlterBrokerConfig;
+import io.gokafka.api.request.AlterReplicationFactor;
+import io.gokafka.api.request.CreatePartitions;
+import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.broker.dynamic.BrokerConfigs;
+import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.topic.TopicConfig;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Shows the features what a request would make of its topics. Each method takes the kernel's decision, so the request is known to be valid. A method
+ * returns that decision, or throws a feature's refusal, also for a request that only validates. Pure.
+ */
+record PlanChecks(ClusterImage image, TopicConfig.Retention usual) {
+    Decision<ClusterRecord.TopicCreated> created(Decision<ClusterRecord.TopicCreated> decision) {
+        return checked(TopicPlan.Topic.of(new ClusterImage.Topic(decision.answer())), decision);
+    }
+
+    <T> Decision<T> grown(CreatePartitions request, Decision<T> decision) {
+        return checked(present(request.topic()).grownTo(request.total()), decision);
+    }
+
+    <T> Decision<T> grownCopy(UUID topic, int total, Decision<T> decision) {
+        return decision.records().isEmpty()
+                ? decision
+                : checked(TopicPlan.Topic.of(image.topic(topic).orElseThrow()).grownTo(total), decision);
+    }
+
+    /** A move can always be cancelled. */
+    <T> Decision<T> moved(ReassignPartition request, Decision<T> decision) {
+        return request.replicas()
+                .map(replicas ->
+                        checked(present(request.topic()).withFactor(request.partition(), replicas.size()), decision))
+                .orElse(decision);
+    }
+
+    <T> Decision<T> moved(AlterReplicationFactor request, Decision<T> decision) {
+        TopicPlan.Topic topic = present(request.topic());
+        return checked(
+                new TopicPlan.Topic(topic.name(), topic.factors().size(), request.replicationFactor(), topic.configs()),
+                decision);
+    }
+
+    /** A new default changes each topic that inherits the setting. */
+    <T> Decision<T> inherited(AlterBrokerConfig request, Decision<T> decision) {
+        BrokerConfigs after = image.brokerConfigs()
+                .with(request.broker(), BrokerConfigDecisions.changed(image.brokerConfigs(), request));
+        new TopicPlan(image.topics().values().stream().map(TopicPlan.Topic::of).toList(), after, usual).check(image);
+        return decision;
+    }
+
+    private TopicPlan.Topic present(String topic) {
+        return TopicPlan.Topic.of(TopicDecisions.known(image, topic));
+    }
+
+    private <T> Decision<T> checked(TopicPlan.Topic topic, Decision<T> decision) {
+        TopicPlan.check(image, List.of(topic), usual);
+        return decision;
+    }
+}
