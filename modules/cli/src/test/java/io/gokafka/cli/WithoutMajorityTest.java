@@ -42,6 +42,17 @@ final class WithoutMajorityTest {
     }
 
     @Test
+    void aListSaysThatItMayBeOldAndKeepsItsOutput() {
+        Shell.Result result = new Shell(cluster).run("topics", "list", "--output", "json");
+        Shell.Result healthy = new Shell(new FakeCluster().withTopic("t", 1)).run("topics", "list");
+
+        assertEquals(0, result.code());
+        assertTrue(result.out().startsWith("[{") && result.out().strip().endsWith("}]"), result.out());
+        assertTrue(result.err().contains("may be old; down or cut off: node2, node3"), result.err());
+        assertEquals("", healthy.err());
+    }
+
+    @Test
     void aTimeoutIsExplainedOnlyWhenTheMajorityIsMissing() {
         String[] create = {"topics", "create", "u", "--timeout", "1s"};
         assertFalse(new Shell(cluster).run(create).err().contains("storage recover"));

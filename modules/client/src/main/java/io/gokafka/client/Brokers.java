@@ -2,6 +2,7 @@ package io.gokafka.client;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
 import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.AlterThrottle;
@@ -50,6 +51,16 @@ public final class Brokers {
     /** The cluster as the broker that answers knows it, with all its topics. */
     public Metadata.Result cluster() {
         return caller.metadata(new Metadata(List.of(), true, false));
+    }
+
+    /**
+     * The cluster without its topics, as each broker that has answered this client knows it, by that broker's address. A broker that knows no
+     * leader of the metadata may have given old topics, settings and rights. A broker that does not answer now is left out.
+     *
+     * @param atMost how long to wait for answers, above 0
+     */
+    public Map<HostPort, Metadata.Result> views(Duration atMost) {
+        return caller.whoeverHasAnswered(new Metadata(List.of(), false, false), atMost);
     }
 
     /** The members of the cluster, dead ones too, in the order of their numbers. */

@@ -54,6 +54,8 @@ final class FlagAliasTable {
             same("produce", "--schema", "--value-schema"),
             other("produce", "--schema-id --schema-key-id", "write --value-schema id:N, or --key-schema id:N"),
             same("consume", "--use-schema-registry", "--decode"),
+            same("consume", "--key-deserializer", "--key-format"),
+            same("consume", "--value-deserializer", "--value-format"),
             same("consume", "-f", "--format"),
             same("consume", "-o --offset", "--from"),
             same("consume", "--tail", "--last"),

@@ -2,22 +2,22 @@ package io.gokafka.cli.schema;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Record;
-import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.cli.text.Decoding;
 import io.gokafka.cli.text.Texts;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces keys and values by their JSON, for output as text. Reports the first failure of each schema id. For one thread. */
+/** Replaces keys and values by their decoded form, for output as text. Reports the first failure of each schema id and format. For one thread. */
 public final class DecodedText {
     private static final int MOST_NOTES = 20;
 
     private final RecordDecoder decoder;
     private final PrintStream err;
-    private final Set<SchemaKey> reported = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
 
     /** Failures are reported to {@code err}. */
     public DecodedText(RecordDecoder decoder, PrintStream err) {
@@ -25,7 +25,7 @@ public final class DecodedText {
         this.err = err;
     }
 
-    /** The record, with JSON in the place of what was decoded. */
+    /** The record, with text in the place of what was decoded. */
     public Record of(TopicPartition partition, Record record) {
         return new Record(
                 record.offset(),
@@ -37,14 +37,17 @@ public final class DecodedText {
 
     private byte @Nullable [] text(
             String part, byte @Nullable [] bytes, Decoding decoding, TopicPartition partition, long offset) {
-        if (decoding instanceof Decoding.Json decoded) {
-            return decoded.json().getBytes(StandardCharsets.UTF_8);
+        Optional<String> decoded = decoding.text();
+        if (decoded.isPresent()) {
+            return decoded.get().getBytes(StandardCharsets.UTF_8);
         }
-        if (decoding instanceof Decoding.Failed(SchemaKey schema, String reason)
-                && reported.size() < MOST_NOTES
-                && reported.add(schema)) {
+        Optional<String> problem = decoding.problem();
+        String cause =
+                decoding instanceof Decoding.Failed failed ? failed.schema().toString() : part;
+        if (problem.isPresent() && reported.size() < MOST_NOTES && reported.add(cause)) {
             err.println("gokafka: the " + part + " of " + partition + "@" + offset + " is written as bytes: "
-                    + Texts.printable(reason) + "; --output json gives the reason for each record");
+                    + Texts.printable(problem.get()) + "; --output json gives the reason for each record, and --" + part
+                    + "-format chooses another format");
         }
         return bytes;
     }

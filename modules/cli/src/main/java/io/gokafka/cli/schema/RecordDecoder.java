@@ -7,15 +7,18 @@ import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaKey;
+import io.gokafka.broker.search.DataFormat;
 import io.gokafka.cli.text.Decoding;
 import io.gokafka.client.SchemaCodec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the keys and values that begin with a schema id, or whose schema a header names. A registry that does not answer fails the call, because bytes in the place of
+ * Decodes keys and values in the formats that the user has chosen. A registry that does not answer fails the call, because bytes in the place of
  * JSON would look like a fault of the record. For one thread.
  */
 public final class RecordDecoder {
@@ -27,24 +30,47 @@ public final class RecordDecoder {
     private record Unusable(Decoding.Failed why, long since) {}
 
     private final Supplier<SchemaCodec> codec;
+    private final Optional<DataFormat> keys;
+    private final Optional<DataFormat> values;
     private final Map<SchemaKey, Unusable> unusable = new HashMap<>();
 
-    /** The supplier is asked for each record that has an id, and returns the same codec each time. */
-    public RecordDecoder(Supplier<SchemaCodec> codec) {
+    /** The supplier is asked for each record that has an id, and returns the same codec each time. Without a format, the bytes stay. */
+    public RecordDecoder(Supplier<SchemaCodec> codec, Optional<DataFormat> keys, Optional<DataFormat> values) {
+        this.keys = keys;
+        this.values = values;
         this.codec = codec;
     }
 
     /** What a record's key is. */
     public Decoding key(Record record) {
-        return FramedBytes.ofKey(record).map(this::decode).orElse(Decoding.PLAIN);
+        return keys.map(format -> decode(format, record.key(), FramedBytes.ofKey(record)))
+                .orElse(Decoding.PLAIN);
     }
 
     /** What a record's value is. */
     public Decoding value(Record record) {
-        return FramedBytes.ofValue(record).map(this::decode).orElse(Decoding.PLAIN);
+        return values.map(format -> decode(format, record.value(), FramedBytes.ofValue(record)))
+                .orElse(Decoding.PLAIN);
     }
 
-    private Decoding decode(FramedBytes bytes) {
+    private Decoding decode(DataFormat format, byte @Nullable [] bytes, Optional<FramedBytes> framed) {
+        if (bytes == null) {
+            return Decoding.PLAIN;
+        }
+        if (!format.usesSchemas()) {
+            try {
+                return new Decoding.Scalar(format.decode(bytes));
+            } catch (IllegalArgumentException e) {
+                return new Decoding.Misfit(String.valueOf(e.getMessage()));
+            }
+        }
+        Decoding decoding = framed.map(this::bySchema).orElse(Decoding.PLAIN);
+        return format == DataFormat.AUTO && decoding.text().isEmpty()
+                ? DataFormat.guess(bytes).<Decoding>map(Decoding.Scalar::new).orElse(decoding)
+                : decoding;
+    }
+
+    private Decoding bySchema(FramedBytes bytes) {
         SchemaKey schema = bytes.schema();
         Unusable known = unusable.get(schema);
         if (known != null && System.nanoTime() - known.since() < FORGOTTEN_AFTER_NANOS) {

@@ -9,6 +9,7 @@ import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import io.gokafka.api.record.Header;
+import io.gokafka.broker.search.DataFormat;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,7 @@ public record JsonRecord(
         private JsonElement content = JsonNull.INSTANCE;
         private byte @Nullable [] binary;
         private int schemaId;
+        private @Nullable DataFormat format;
         private Optional<String> message = Optional.empty();
 
         Part(String name) {
@@ -60,6 +62,10 @@ public record JsonRecord(
             switch (field.substring(name.length())) {
                 case "" -> content = JsonParser.parseReader(json);
                 case BASE64 -> binary = JsonRecord.bytes(json, field);
+                case "Format" -> {
+                    expect(json, JsonToken.STRING, "\"" + field + "\" must be a string");
+                    format = DataFormat.named(json.nextString());
+                }
                 case "SchemaId" -> schemaId = (int) number(json, field, 1, Integer.MAX_VALUE);
                 default ->
                     message = Optional.ofNullable(JsonRecord.bytes(json, field))
@@ -71,6 +77,13 @@ public record JsonRecord(
         byte @Nullable [] bytes(boolean isEncoded) {
             if (binary != null || (schemaId == 0 && content.isJsonNull())) {
                 return binary;
+            }
+            if (format != null && schemaId == 0 && !isEncoded) {
+                if (!content.isJsonPrimitive()) {
+                    throw new IllegalArgumentException(
+                            "\"" + name + "\" must be a number, a string or a boolean, because it has a format");
+                }
+                return format.encode(content.getAsString());
             }
             if (schemaId == 0 && content instanceof JsonPrimitive text && text.isString()) {
                 return text.getAsString().getBytes(StandardCharsets.UTF_8);
@@ -124,8 +137,8 @@ public record JsonRecord(
                 case "topic", "offset", "keyError", "valueError" -> json.skipValue();
                 case "partition" -> partition = OptionalInt.of((int) number(json, name, 0, Integer.MAX_VALUE));
                 case "timestamp" -> timestamp = number(json, name, Long.MIN_VALUE, Long.MAX_VALUE);
-                case "key", "keyBase64", "keySchemaId", "keyMessage" -> key.read(json, name);
-                case "value", "valueBase64", "valueSchemaId", "valueMessage" -> value.read(json, name);
+                case "key", "keyBase64", "keySchemaId", "keyMessage", "keyFormat" -> key.read(json, name);
+                case "value", "valueBase64", "valueSchemaId", "valueMessage", "valueFormat" -> value.read(json, name);
                 case "headers" -> headers = headers(json);
                 default -> throw unknown(name, "key, keyBase64, value, valueBase64, headers, timestamp, partition");
             }

@@ -3,6 +3,7 @@ package io.gokafka.cli.text;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
+import io.gokafka.broker.search.DataFormat;
 import io.gokafka.cli.io.Output;
 import java.util.Base64;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ public final class RecordJson {
         this(_ -> Decoding.PLAIN, _ -> Decoding.PLAIN);
     }
 
-    /** Writes what the decoders can decode as JSON values, each with its {@code keySchemaId} or {@code valueSchemaId}. */
+    /** Writes what the decoders can decode as JSON values, each with the id of its schema or the name of its format. */
     public RecordJson(Function<Record, Decoding> keys, Function<Record, Decoding> values) {
         this.keys = keys;
         this.values = values;
@@ -55,9 +56,17 @@ public final class RecordJson {
                 json.name(name).raw(decoded.json()).field(name + "SchemaId", decoded.schemaId());
                 decoded.message().ifPresent(message -> json.field(name + "Message", message));
             }
-            case Decoding.Failed failed -> {
+            case Decoding.Scalar(DataFormat.Formatted content) -> {
+                if (content.isLiteral()) {
+                    json.name(name).raw(content.text());
+                } else {
+                    json.field(name, content.text());
+                }
+                json.field(name + "Format", content.format().word());
+            }
+            case Decoding.Failed _, Decoding.Misfit _ -> {
                 bytes(name, bytes);
-                json.field(name + "Error", failed.reason());
+                json.field(name + "Error", decoding.problem().orElseThrow());
             }
         }
     }

@@ -13,7 +13,9 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.client.ClientConfig;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -120,6 +122,19 @@ public final class Caller {
         return answers.stream()
                 .flatMap(answer -> Blocking.await(answer, "the brokers' answers").stream())
                 .toList();
+    }
+
+    /** Asks the brokers that have answered before once, side by side: the answers that come in time, by address. */
+    public <R extends Response> Map<HostPort, R> whoeverHasAnswered(Request<R> request, Duration atMost) {
+        Map<HostPort, CompletableFuture<R>> asked = new HashMap<>();
+        cluster.connections()
+                .answered()
+                .forEach(address -> asked.put(address, cluster.connections().send(address, request, atMost)));
+        Map<HostPort, R> answers = new HashMap<>();
+        asked.forEach((address, sent) -> Blocking.await(
+                        sent.handle((answer, _) -> Optional.ofNullable(answer)), "the brokers' answers")
+                .ifPresent(answer -> answers.put(address, answer)));
+        return answers;
     }
 
     /** Asks for metadata, of several brokers if need be. */

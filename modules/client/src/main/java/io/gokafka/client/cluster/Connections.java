@@ -10,6 +10,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,7 @@ public final class Connections implements AutoCloseable {
     private final ClientTransport transport;
     private final RequestContext context;
     private final Map<HostPort, Long> failedAt = new ConcurrentHashMap<>();
+    private final Set<HostPort> answered = ConcurrentHashMap.newKeySet();
 
     /** Connections that say who asks. */
     public Connections(ClientTransport transport, String clientId) {
@@ -49,6 +51,11 @@ public final class Connections implements AutoCloseable {
     /** Submits a request and waits for its answer. */
     public <R extends Response> R call(HostPort address, Request<R> request, Duration timeout) {
         return Blocking.await(send(address, request, timeout), "an answer of " + address);
+    }
+
+    /** The addresses that have answered a request. */
+    Set<HostPort> answered() {
+        return Set.copyOf(answered);
     }
 
     /** Whether the address could not be reached, or did not answer in time, within the last second. */
@@ -81,6 +88,7 @@ public final class Connections implements AutoCloseable {
             return;
         }
         failedAt.remove(address);
+        answered.add(address);
         if (!result.complete(answer)) {
             release(answer); // came too late: nobody else will
         }

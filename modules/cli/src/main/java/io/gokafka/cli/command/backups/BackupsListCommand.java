@@ -5,6 +5,7 @@ import io.gokafka.api.request.ListBackups;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Table;
@@ -24,7 +25,8 @@ public final class BackupsListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation, BackupWait.TIMEOUT)) {
+        try (GokafkaClient client = connection.connect(invocation, BackupWait.TIMEOUT);
+                var _ = new OutageWarnings(invocation, client)) {
             ListBackups.Result found = client.backups().list(from);
             Table table = Table.of("BACKUP", "AGE", "TOPICS", "SIZE", "UPLOADED", "STATE");
             found.backups()

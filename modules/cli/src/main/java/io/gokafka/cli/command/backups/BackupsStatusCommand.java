@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.client.GokafkaClient;
@@ -24,7 +25,8 @@ public final class BackupsStatusCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             DescribeBackups.Result state = client.backups().describe();
             output.showLine(invocation.out(), text(state), json -> json(json, state));
         }

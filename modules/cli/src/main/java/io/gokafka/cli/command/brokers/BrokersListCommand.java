@@ -6,6 +6,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -28,12 +29,22 @@ public final class BrokersListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                OutageWarnings outages = new OutageWarnings(invocation, client)) {
             Metadata.Result cluster = client.brokers().cluster();
             FeatureLevels levels = new FeatureLevels(client.brokers().describeAll(PATIENCE));
             output.show(invocation.out(), () -> table(cluster, levels), json -> json(json, cluster, levels));
             warnOfOpenPorts(invocation, levels.brokers());
             noteHold(invocation, levels);
+            if (!levels.brokers().isEmpty()) { // no broker describes itself to a user who may not describe the cluster
+                outages.unanswered(
+                        "broker",
+                        cluster.brokers().stream()
+                                .filter(BrokerInfo::alive)
+                                .map(BrokerInfo::id)
+                                .filter(id -> levels.brokers().stream()
+                                        .noneMatch(told -> told.info().id().equals(id))));
+            }
         }
         return ExitCode.OK;
     }

@@ -6,6 +6,7 @@ import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -24,7 +25,8 @@ public final class BrokersSettingsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         Optional<BrokerId> broker = BrokerIds.optionalId(invocation);
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<DescribeConfig.Entry> settings = client.brokers().settings(broker);
             output.show(
                     invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));

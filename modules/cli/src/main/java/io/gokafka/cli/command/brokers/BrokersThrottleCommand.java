@@ -9,6 +9,7 @@ import io.gokafka.cli.command.shared.BrokerIds;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -55,7 +56,8 @@ public final class BrokersThrottleCommand extends ClientCommand {
         }
         OptionalLong sendRate = rate == null ? parse("--send", send) : parse("--rate", rate);
         OptionalLong receiveRate = rate == null ? parse("--receive", receive) : sendRate;
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             if (sendRate.isPresent() || receiveRate.isPresent()) {
                 client.brokers().throttle(broker, sendRate, receiveRate);
             } else if (broker.isPresent()

@@ -5,6 +5,7 @@ import io.gokafka.api.request.GroupType;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
@@ -27,12 +28,14 @@ public final class GroupsDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         String name = invocation.plain().last("NAME");
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                OutageWarnings outages = new OutageWarnings(invocation, client)) {
             DescribeGroup.Result group = ClassicMembers.readable(client.groups().describe(name));
             if (group.type() == GroupType.SHARE) {
                 QueueViews.Queue queue = ShareGroups.describe(client, group);
                 output.showLine(
                         invocation.out(), QueueViews.text(queue).stripTrailing(), json -> QueueViews.json(json, queue));
+                outages.unanswered(queue.partitions().stream());
                 return ExitCode.OK;
             }
             List<GroupViews.Row> rows = new LagReader(client).rows(group);
@@ -43,6 +46,9 @@ public final class GroupsDescribeCommand extends ClientCommand {
                 invocation.out().text(GroupViews.members(group).render() + "\n");
             }
             output.show(invocation.out(), () -> GroupViews.table(rows), json -> GroupViews.json(json, group, rows));
+            outages.unanswered(
+                    "partition",
+                    rows.stream().filter(row -> row.end().isEmpty()).map(GroupViews.Row::partition));
         }
         return ExitCode.OK;
     }

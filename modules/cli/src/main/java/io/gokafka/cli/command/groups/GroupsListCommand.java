@@ -6,6 +6,7 @@ import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -37,19 +38,21 @@ public final class GroupsListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                OutageWarnings outages = new OutageWarnings(invocation, client)) {
             List<ListGroups.Group> groups = client.groups().list();
             List<Row> rows = noLag
                     ? groups.stream()
                             .map(group -> new Row(group, OptionalLong.empty()))
                             .toList()
-                    : withLag(invocation, new LagReader(client), groups);
+                    : withLag(invocation, outages, new LagReader(client), groups);
             output.show(invocation.out(), () -> table(rows), json -> json(json, rows));
         }
         return ExitCode.OK;
     }
 
-    private List<Row> withLag(Invocation invocation, LagReader reader, List<ListGroups.Group> groups) {
+    private List<Row> withLag(
+            Invocation invocation, OutageWarnings outages, LagReader reader, List<ListGroups.Group> groups) {
         long deadline = System.nanoTime() + connection.timeout().orElse(FOR_LAG).toNanos();
         List<Row> rows = ClusterAccess.each(
                 groups,
@@ -60,6 +63,7 @@ public final class GroupsListCommand extends ClientCommand {
                     .println(
                             "warning: the lag of some groups was not read in time; give a longer --timeout, or --no-lag");
         }
+        outages.unanswered("group", reader.incomplete());
         return rows;
     }
 

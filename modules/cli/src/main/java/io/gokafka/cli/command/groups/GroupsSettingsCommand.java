@@ -4,6 +4,7 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
@@ -17,7 +18,8 @@ public final class GroupsSettingsCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         String name = invocation.plain().last("NAME");
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<DescribeConfig.Entry> settings = client.groups().settings(name);
             output.show(
                     invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));

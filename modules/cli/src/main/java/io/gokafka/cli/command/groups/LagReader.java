@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ final class LagReader {
     private final ClusterAccess cluster;
     private final Map<String, Metadata.Topic> topics = new HashMap<>();
     private final Map<TopicPartition, CompletableFuture<Bounds>> bounds = new ConcurrentHashMap<>();
+    private final Set<String> incomplete = ConcurrentHashMap.newKeySet();
 
     LagReader(GokafkaClient client) {
         this.client = client;
@@ -72,12 +74,23 @@ final class LagReader {
                     : rows(ClassicMembers.readable(client.groups().describe(group.name()))).stream()
                             .map(GroupViews.Row::lag)
                             .toList();
-            return lags.contains(OptionalLong.empty())
-                    ? OptionalLong.empty()
-                    : lags.stream().mapToLong(OptionalLong::orElseThrow).reduce(Long::sum);
-        } catch (RequestException | OperationTimeoutException _) {
-            return OptionalLong.empty();
+            if (!lags.contains(OptionalLong.empty())) {
+                return lags.stream().mapToLong(OptionalLong::orElseThrow).reduce(Long::sum);
+            }
+            incomplete.add(group.name());
+        } catch (RequestException e) {
+            if (e.code().isRetriable()) {
+                incomplete.add(group.name());
+            } // a group that is deleted or denied has its answer
+        } catch (OperationTimeoutException _) {
+            incomplete.add(group.name());
         }
+        return OptionalLong.empty();
+    }
+
+    /** The groups whose {@link #total} was empty for lack of an answer. */
+    Stream<String> incomplete() {
+        return incomplete.stream();
     }
 
     /** A partition without a leader is not asked, because the request would wait for its whole timeout. */

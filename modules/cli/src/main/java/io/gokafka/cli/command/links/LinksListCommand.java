@@ -6,6 +6,7 @@ import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
@@ -23,7 +24,8 @@ public final class LinksListCommand implements Command {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<LinkSummary> links = client.links().list();
             Table table = Table.of("LINK", "SOURCE", "PROBLEMS", "STATE");
             links.forEach(link -> table.row(

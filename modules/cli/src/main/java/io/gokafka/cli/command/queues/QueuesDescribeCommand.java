@@ -5,6 +5,7 @@ import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Texts;
@@ -19,7 +20,8 @@ public final class QueuesDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         String name = invocation.plain().last("NAME");
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                OutageWarnings outages = new OutageWarnings(invocation, client)) {
             if (!ShareGroups.isShareGroup(client, name)) {
                 throw CliException.failed("there is no queue '" + Texts.printable(name)
                         + "'; see 'gokafka queues list', or 'gokafka groups list' for consumer groups");
@@ -28,6 +30,7 @@ public final class QueuesDescribeCommand extends ClientCommand {
                     ShareGroups.describe(client, client.groups().describe(name));
             output.showLine(
                     invocation.out(), QueueViews.details(queue).stripTrailing(), json -> QueueViews.json(json, queue));
+            outages.unanswered(queue.partitions().stream());
         }
         return ExitCode.OK;
     }

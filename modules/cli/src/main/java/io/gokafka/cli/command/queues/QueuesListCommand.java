@@ -8,6 +8,7 @@ import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
@@ -21,7 +22,8 @@ public final class QueuesListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                OutageWarnings outages = new OutageWarnings(invocation, client)) {
             List<QueueViews.Queue> queues = client.groups().list().stream()
                     .filter(group -> group.type() == GroupType.SHARE)
                     .flatMap(group -> describe(client, group.name()).stream())
@@ -31,6 +33,7 @@ public final class QueuesListCommand extends ClientCommand {
                 queues.forEach(queue -> QueueViews.json(json, queue));
                 json.endArray();
             });
+            outages.unanswered(queues.stream().flatMap(queue -> queue.partitions().stream()));
         }
         return ExitCode.OK;
     }

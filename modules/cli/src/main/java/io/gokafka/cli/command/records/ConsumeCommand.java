@@ -51,8 +51,10 @@ import org.jspecify.annotations.Nullable;
                 - `--isolation read_committed` skips aborted [transactions](docs/guides/transactions.md), and stops at
                   an open one.
                 - `--offsets` replaces the partition and `--from`.
-                - `--search` and [`--filter`](docs/guides/console.md#filters) look at the decoded form with `--decode`.
+                - `--search` and [`--filter`](docs/guides/console.md#filters) look at the decoded form.
                   Not with `--group`.
+                - `--key-format` and `--value-format` choose [a format](docs/guides/console.md#formats), such as `long`
+                  for the counts of Kafka Streams. A format replaces `--decode` for the keys or the values.
                 - `--decode` shows each key and value that has a schema id or a schema's GUID [as
                   JSON](docs/guides/schemas.md#write-and-read-records-as-json).
 
@@ -126,11 +128,8 @@ public final class ConsumeCommand extends ClientCommand {
                     "read_committed: only records of committed transactions, and those without one (default: all)")
     private Isolation isolation = Isolation.READ_UNCOMMITTED;
 
-    @Parameter(
-            names = "--decode",
-            order = 7,
-            description = "Show each key and value that begins with a schema id as JSON")
-    private boolean decode;
+    @ParametersDelegate
+    private final DecodeOptions decoding = new DecodeOptions();
 
     @ParametersDelegate
     private final FilterOptions filter = new FilterOptions();
@@ -149,9 +148,8 @@ public final class ConsumeCommand extends ClientCommand {
         checkTogether(start);
         checkQueue(target, start);
         LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
-        RecordDecoder decoder = new RecordDecoder(late::codec);
-        Predicate<Record> wanted =
-                filter.wanted(group != null, decode ? Optional.of(decoder) : Optional.empty(), invocation.err());
+        Optional<RecordDecoder> decoder = decoding.decoder(late::codec);
+        Predicate<Record> wanted = filter.wanted(group != null, decoder, invocation.err());
         List<OffsetRange> ranges =
                 filter.ranges(start.isPresent() || target.partition().isPresent(), group != null, follow);
         checkLastAndUntil(!ranges.isEmpty());
@@ -250,14 +248,14 @@ public final class ConsumeCommand extends ClientCommand {
         return output.isJson() || "json".equals(format);
     }
 
-    private RecordSink sink(Invocation invocation, RecordDecoder decoder) {
+    private RecordSink sink(Invocation invocation, Optional<RecordDecoder> decoder) {
         long limit = maxMessages == null ? Long.MAX_VALUE : maxMessages;
         try {
             RecordTemplate template = format == null || isJson() ? RecordTemplate.VALUE : RecordTemplate.parse(format);
-            if (decode) {
+            if (decoder.isPresent()) {
                 return isJson()
-                        ? RecordSink.decodedJson(invocation.terminal(), limit, decoder)
-                        : RecordSink.decodedText(invocation.terminal(), limit, template, decoder);
+                        ? RecordSink.decodedJson(invocation.terminal(), limit, decoder.get())
+                        : RecordSink.decodedText(invocation.terminal(), limit, template, decoder.get());
             }
             return isJson()
                     ? RecordSink.json(invocation.terminal(), limit)

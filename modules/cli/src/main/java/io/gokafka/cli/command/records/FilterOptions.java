@@ -71,7 +71,7 @@ final class FilterOptions {
         return ranges;
     }
 
-    /** The records to print. The search looks at the JSON that {@code decoder} gives, and else at the bytes. */
+    /** The records to print. The search looks at the text that {@code decoder} gives, and else at the bytes. */
     Predicate<Record> wanted(boolean inGroup, Optional<RecordDecoder> decoder, PrintStream err) {
         if (search == null && (isRegex || in != RecordSearch.Part.ALL)) {
             throw CliException.usage("--regex and --in belong to --search; give the text to search for");
@@ -102,11 +102,12 @@ final class FilterOptions {
 
     /** A record that is not printed would not show that it could not be decoded, so the first failure is reported. */
     private @Nullable String text(byte @Nullable [] bytes, Decoding decoding, PrintStream err) {
-        if (decoding instanceof Decoding.Failed failed && !hasReported) {
+        if (decoding.problem().isPresent() && !hasReported) {
             hasReported = true;
             err.println("gokafka: records that cannot be decoded are searched as bytes; the first: "
-                    + Texts.printable(failed.reason()));
+                    + Texts.printable(decoding.problem().orElseThrow()));
         }
-        return decoding instanceof Decoding.Json decoded ? decoded.json() : RecordSearch.text(bytes);
+        Optional<String> decoded = decoding.text();
+        return decoded.isPresent() ? decoded.get() : RecordSearch.text(bytes);
     }
 }

@@ -10,6 +10,7 @@ import io.gokafka.cli.args.Values;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -84,7 +85,8 @@ public final class SchedulesListCommand extends ClientCommand {
     }
 
     private ExitCode listTopics(Invocation invocation) {
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<TopicSummary> topics = ClusterAccess.each(
                     client.topics().list().stream()
                             .filter(topic ->
@@ -101,7 +103,8 @@ public final class SchedulesListCommand extends ClientCommand {
         Optional<byte[]> wanted = Optional.ofNullable(key).map(keyOptions::bytes);
         SchedulePage.Position start =
                 new SchedulePage.Position(from == null ? 0 : Values.dueTime("--from", from), 0, 0);
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             Schedules schedules = client.schedules();
             SchedulePage page = wanted.isPresent()
                     ? schedules

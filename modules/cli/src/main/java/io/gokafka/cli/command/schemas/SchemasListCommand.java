@@ -6,6 +6,7 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -34,7 +35,8 @@ public final class SchemasListCommand extends ClientCommand {
         if (subject != null && !prefix.isEmpty()) {
             throw CliException.usage("a subject and --prefix exclude each other; leave out one of them");
         }
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             if (subject == null) {
                 List<ListSubjects.Subject> subjects = client.schemas().subjects(prefix, deleted);
                 output.show(invocation.out(), () -> subjects(subjects), json -> json(json, subjects));

@@ -9,6 +9,7 @@ import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
@@ -68,7 +69,8 @@ public final class SchemasSettingsCommand extends ClientCommand {
             throw CliException.usage("SUBJECT is empty; give a subject, or leave it out for the whole registry");
         }
         String subject = named == null ? SchemaSettings.REGISTRY : named;
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             change(client.schemas(), subject);
             DescribeSchemaSettings.Result settings = client.schemas().settings(subject);
             output.show(invocation.out(), () -> table(settings, named == null), json -> json(json, settings));

@@ -8,6 +8,7 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
@@ -37,7 +38,8 @@ public final class SchemasShowCommand extends ClientCommand {
             throw CliException.usage(
                     "--text-only and --output json exclude each other; JSON has the text in \"schema\"");
         }
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             show(find(client.schemas(), name), invocation);
         }
         return ExitCode.OK;

@@ -7,6 +7,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.client.GokafkaClient;
@@ -31,7 +32,8 @@ public final class AclsCheckCommand extends ClientCommand {
         List<Right> rights =
                 options.rights().stream().flatMap(AclsCheckCommand::single).toList();
         Map<Right, CheckAccess.Result> verdicts = new LinkedHashMap<>();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             rights.forEach(right -> verdicts.put(right, client.access().check(user, options.host(), right)));
         }
         StringJoiner lines = new StringJoiner("\n");

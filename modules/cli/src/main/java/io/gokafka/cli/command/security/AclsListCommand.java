@@ -7,6 +7,7 @@ import io.gokafka.api.security.ResourceType;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
@@ -32,7 +33,8 @@ public final class AclsListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         AclFilter filter = invocation.plain().left() == 0 ? AclFilter.ALL : AclViews.ofUser(AclViews.user(invocation));
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<Acl> rules = client.access().rules(filter).stream()
                     .filter(this::isWanted)
                     .sorted(Comparator.comparing(Acl::principal)

@@ -7,6 +7,7 @@ import io.gokafka.api.security.QuotaType;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Output;
@@ -28,7 +29,8 @@ public final class QuotasListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             show(client.access().quotas(), output, invocation.out());
         }
         return ExitCode.OK;

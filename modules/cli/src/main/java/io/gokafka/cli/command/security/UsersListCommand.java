@@ -5,6 +5,7 @@ import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -16,7 +17,8 @@ public final class UsersListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<DescribeUsers.User> users = client.access().users();
             output.show(invocation.out(), () -> table(users), json -> json(json, users));
         }

@@ -5,6 +5,7 @@ import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.Objects;
@@ -28,7 +29,8 @@ public final class TieringStatusCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             DescribeTiering.Result state = client.tiering().describe(Objects.requireNonNullElse(topic, ""));
             output.show(invocation.out(), () -> TieringViews.table(state.partitions()), json -> {
                 TieringViews.json(json.object().name("partitions"), state.partitions());

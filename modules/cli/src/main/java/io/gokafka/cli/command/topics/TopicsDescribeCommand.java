@@ -6,10 +6,12 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.command.tiering.TieringViews;
 import io.gokafka.cli.error.ExitCode;
@@ -39,7 +41,8 @@ public final class TopicsDescribeCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) throws InterruptedException {
         List<String> names = TopicOptions.names(invocation);
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                OutageWarnings outages = new OutageWarnings(invocation, client)) {
             output.each(
                     invocation.out(),
                     names.stream().map(client.topics()::describe).toList(),
@@ -47,13 +50,13 @@ public final class TopicsDescribeCommand extends ClientCommand {
                         if (!output.isJson() && !topic.name().equals(names.getFirst())) {
                             invocation.out().line("");
                         }
-                        describe(invocation, client, topic);
+                        describe(invocation, client, topic, outages);
                     });
         }
         return ExitCode.OK;
     }
 
-    private void describe(Invocation invocation, GokafkaClient client, Metadata.Topic topic) {
+    private void describe(Invocation invocation, GokafkaClient client, Metadata.Topic topic, OutageWarnings outages) {
         String name = topic.name();
         List<TopicViews.Offsets> offsets =
                 PartitionOffsets.of(client.topics(), topic, connection.timeout().orElse(FOR_OFFSETS));
@@ -73,6 +76,10 @@ public final class TopicsDescribeCommand extends ClientCommand {
                     invocation.out(), () -> TieringViews.table(whole.tiering().partitions()), _ -> {});
         }
         invocation.out().flush();
+        outages.unanswered(
+                "partition",
+                ClusterAccess.partitionsOf(topic).stream()
+                        .filter(each -> offsets.get(each.partition()).end().isEmpty()));
         TieringViews.warnings(whole.tiering()).forEach(invocation.err()::println);
         warnOfRacks(invocation, topic, new Racks(client.brokers().list()));
         if (topic.lowestFactor() > 0) {

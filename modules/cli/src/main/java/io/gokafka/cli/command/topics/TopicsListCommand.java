@@ -6,6 +6,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
@@ -18,7 +19,8 @@ public final class TopicsListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<Metadata.Topic> topics = client.topics().list().stream()
                     .filter(t -> internal || !TopicNames.isInternal(t.name()))
                     .toList();

@@ -6,6 +6,7 @@ import io.gokafka.api.request.DescribeProducers.Producer;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -29,7 +30,8 @@ public final class TopicsProducersCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         TopicPartition where = TopicOptions.partition(invocation, partition);
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
             List<Producer> producers = client.partitions().producers(where);
             output.show(invocation.out(), () -> table(producers), json -> json(json, producers));
         }

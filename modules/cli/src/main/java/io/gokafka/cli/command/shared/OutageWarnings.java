@@ -1,0 +1,60 @@
+package io.gokafka.cli.command.shared;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says on standard error what is missing or old in the output of a command that shows something. The output and the exit code stay as they are.
+ * A command opens this resource after its client, so that the brokers which have answered are checked at the command's end.
+ */
+public record OutageWarnings(Invocation invocation, GokafkaClient client) implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final int EXAMPLES = 3;
+
+    /** Names the partitions, groups or brokers whose figures the output lacks. Prints nothing without any. */
+    public void unanswered(String kind, Stream<?> names) {
+        List<String> all = names.map(String::valueOf).distinct().sorted().toList();
+        if (!all.isEmpty()) {
+            warn("figures are missing, because there was no answer for " + all.size() + " " + kind
+                    + (all.size() == 1 ? ": " : "s: ")
+                    + all.stream().limit(EXAMPLES).collect(Collectors.joining(", "))
+                    + (all.size() > EXAMPLES ? " and others" : "") + "; see 'gokafka status'");
+        }
+    }
+
+    /** Names the partitions of queues whose figures are unknown. */
+    public void unanswered(Stream<QueueFigures> figures) {
+        unanswered(
+                "partition",
+                figures.filter(each -> each.waiting() < 0)
+                        .map(each -> new TopicPartition(each.topic(), each.partition())));
+    }
+
+    /** A broker answers from its own copy of the metadata, also while the broker is cut off. */
+    @Override
+    public void close() {
+        client.brokers().views(TIMEOUT).entrySet().stream()
+                .filter(each -> each.getValue().metadataLeader().isEmpty())
+                .findFirst()
+                .ifPresent(each -> {
+                    String down = each.getValue().brokers().stream()
+                            .filter(broker -> !broker.alive())
+                            .map(broker -> broker.id().value())
+                            .collect(Collectors.joining(", "));
+                    warn("the broker at " + each.getKey()
+                            + " knows no leader of the cluster's metadata, so its answers may be old"
+                            + (down.isEmpty() ? "" : "; down or cut off: " + down));
+                });
+    }
+
+    private void warn(String text) {
+        invocation.out().flush();
+        invocation.err().println("warning: " + Texts.printable(text));
+    }
+}

@@ -1,0 +1,189 @@
+package io.gokafka.broker.search;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How the bytes of keys or values are read. The numbers, {@link #BOOLEAN} and {@link #UUID} are as Kafka's serializers write them.
+ *
+ * <p>Threading: immutable. Errors: {@link IllegalArgumentException}, with a message for the user.
+ */
+public enum DataFormat {
+    /** As {@link #SCHEMA}; bytes that no schema decodes get {@linkplain #guess a guess}. */
+    AUTO,
+    /** By the schema that the bytes or a header name. */
+    SCHEMA,
+    STRING,
+    HEX,
+    SHORT,
+    INT,
+    LONG,
+    FLOAT,
+    DOUBLE,
+    BOOLEAN,
+    /** The 36 characters of Kafka's {@code UUIDSerializer}. */
+    UUID,
+    /** 16 bytes, the most significant first. */
+    BINARY_UUID;
+
+    private static final int UUID_BYTES = 16;
+    private static final int UUID_CHARACTERS = 36;
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** Bytes as people read them. {@link DataFormat#encode} gives the bytes back. */
+    public record Formatted(DataFormat format, String text) {
+        /** Whether the text stands in JSON without quotes. */
+        public boolean isLiteral() {
+            return switch (format) {
+                case SHORT, INT, LONG, BOOLEAN -> true;
+                case FLOAT, DOUBLE -> !isNonFinite(text);
+                case AUTO, SCHEMA, STRING, HEX, UUID, BINARY_UUID -> false;
+            };
+        }
+    }
+
+    /** The format of a {@link #word}, or of the name of one of Kafka's serializers or deserializers. */
+    public static DataFormat named(String name) {
+        String word = name.toLowerCase(Locale.ROOT)
+                .replace("org.apache.kafka.common.serialization.", "")
+                .replaceFirst("(de)?serializer$", "")
+                .replace("integer", "int");
+        return Stream.of(values())
+                .filter(format -> format.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is no format; allowed are "
+                        + Stream.of(values()).map(DataFormat::word).collect(Collectors.joining(", "))));
+    }
+
+    /** Takes 8 bytes for a long between -2^48 and 2^48, such as a count or a time. No text begins as those bytes do. */
+    public static Optional<Formatted> guess(byte[] bytes) {
+        boolean isSmallLong = bytes.length == Long.BYTES && bytes[0] == bytes[1] && (bytes[0] == 0 || bytes[0] == -1);
+        return isSmallLong ? Optional.of(LONG.decode(bytes)) : Optional.empty();
+    }
+
+    /** The name in flags and in JSON. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether the schema registry decodes this format. {@link #decode} and {@link #encode} refuse such a format. */
+    public boolean usesSchemas() {
+        return this == AUTO || this == SCHEMA;
+    }
+
+    /** Reads bytes, or says why they do not fit. */
+    public Formatted decode(byte[] bytes) {
+        return new Formatted(
+                this,
+                switch (this) {
+                    case AUTO, SCHEMA -> throw needsSchema();
+                    case STRING -> utf8(ByteBuffer.wrap(bytes));
+                    case HEX -> HexFormat.of().formatHex(bytes);
+                    case SHORT -> Short.toString(sized(bytes, Short.BYTES).getShort());
+                    case INT -> Integer.toString(sized(bytes, Integer.BYTES).getInt());
+                    case LONG -> Long.toString(sized(bytes, Long.BYTES).getLong());
+                    case FLOAT -> Float.toString(sized(bytes, Float.BYTES).getFloat());
+                    case DOUBLE -> Double.toString(sized(bytes, Double.BYTES).getDouble());
+                    case BOOLEAN ->
+                        switch (sized(bytes, 1).get()) {
+                            case 0 -> "false";
+                            case 1 -> "true";
+                            default -> throw new IllegalArgumentException("the format boolean needs a byte of 0 or 1");
+                        };
+                    case UUID -> checkedUuid(utf8(sized(bytes, UUID_CHARACTERS)));
+                    case BINARY_UUID -> {
+                        ByteBuffer bits = sized(bytes, UUID_BYTES);
+                        yield new java.util.UUID(bits.getLong(), bits.getLong()).toString();
+                    }
+                });
+    }
+
+    /** The bytes of a text as {@link #decode} gives it. */
+    public byte[] encode(String text) {
+        String word = text.strip();
+        try {
+            return switch (this) {
+                case AUTO, SCHEMA -> throw needsSchema();
+                case STRING -> text.getBytes(StandardCharsets.UTF_8);
+                case HEX -> HexFormat.of().parseHex(word);
+                case SHORT ->
+                    ByteBuffer.allocate(Short.BYTES)
+                            .putShort(Short.parseShort(word))
+                            .array();
+                case INT ->
+                    ByteBuffer.allocate(Integer.BYTES)
+                            .putInt(Integer.parseInt(word))
+                            .array();
+                case LONG ->
+                    ByteBuffer.allocate(Long.BYTES)
+                            .putLong(Long.parseLong(word))
+                            .array();
+                case FLOAT ->
+                    ByteBuffer.allocate(Float.BYTES)
+                            .putFloat((float) inRange(Float.parseFloat(word), word))
+                            .array();
+                case DOUBLE ->
+                    ByteBuffer.allocate(Double.BYTES)
+                            .putDouble(inRange(Double.parseDouble(word), word))
+                            .array();
+                case BOOLEAN ->
+                    switch (word) {
+                        case "false" -> new byte[] {0};
+                        case "true" -> new byte[] {1};
+                        default -> throw new IllegalArgumentException("the format boolean needs true or false");
+                    };
+                case UUID -> checkedUuid(word).getBytes(StandardCharsets.UTF_8);
+                case BINARY_UUID -> HexFormat.of().parseHex(checkedUuid(word).replace("-", ""));
+            };
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "the text is no number of the format " + word() + ", or is too large", e);
+        }
+    }
+
+    private ByteBuffer sized(byte[] bytes, int size) {
+        if (bytes.length != size) {
+            throw new IllegalArgumentException(
+                    "the format " + word() + " needs " + size + (size == 1 ? " byte" : " bytes") + ", not "
+                            + bytes.length + (bytes.length == UUID_BYTES ? "; try binary-uuid" : ""));
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+
+    private static double inRange(double number, String text) {
+        if (Double.isInfinite(number) && !isNonFinite(text)) {
+            throw new NumberFormatException();
+        }
+        return number;
+    }
+
+    private static boolean isNonFinite(String text) {
+        return text.equals("NaN") || text.endsWith("Infinity");
+    }
+
+    private static String utf8(ByteBuffer bytes) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("the bytes are not UTF-8", e);
+        }
+    }
+
+    private static String checkedUuid(String text) {
+        if (!UUID_TEXT.matcher(text).matches()) {
+            throw new IllegalArgumentException("the text is no UUID, such as 123e4567-e89b-12d3-a456-426614174000");
+        }
+        return text;
+    }
+
+    private IllegalArgumentException needsSchema() {
+        return new IllegalArgumentException("the format " + word() + " needs a schema; give the schema's id instead");
+    }
+}
