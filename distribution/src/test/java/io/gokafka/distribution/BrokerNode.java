@@ -158,6 +158,10 @@ public final class BrokerNode {
         return all;
     }
 
+    public long pid() {
+        return Objects.requireNonNull(process).pid();
+    }
+
     public boolean isRunning() {
         return process != null && process.isAlive();
     }

@@ -1,5 +1,6 @@
 package io.gokafka.distribution.kafka;
 
+import static io.gokafka.distribution.kafka.Browser.browse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
@@ -17,8 +18,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.IntegerSerializer;
+import org.apache.kafka.common.serialization.LongSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,8 +40,7 @@ class ConsoleIT {
 
     @BeforeEach
     void thereIsABrowser() {
-        Tools.require("chromium", "--version");
-        Tools.require("node", "-e", "require('" + Tools.nodeModules() + "/playwright-core')");
+        Browser.require();
     }
 
     @Test
@@ -212,6 +215,29 @@ class ConsoleIT {
         }
     }
 
+    @Test
+    void countsAreDecodedAbortedRecordsAreMarkedAndTheTopicIsEmptied(Kafka kafka) throws Exception {
+        String topic = kafka.topic(1);
+        try (var producer = new KafkaProducer<>(
+                kafka.config("transactional.id", topic), new IntegerSerializer(), new LongSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            Kafka.get(producer.send(new ProducerRecord<>(topic, 1001, 666L)));
+            producer.abortTransaction();
+            producer.beginTransaction();
+            Kafka.get(producer.send(new ProducerRecord<>(topic, 1002, 42L)));
+            Kafka.get(producer.send(new ProducerRecord<>(topic, 1003, 1_700_000_000_000L)));
+            producer.commitTransaction();
+        }
+        browse("http://" + kafka.cluster().node(0).http(), "formats", topic, LAUNCHER);
+    }
+
+    @Test
+    @Tag("long")
+    void schemaIsRegisteredAfterItsCheck(Kafka kafka) throws Exception {
+        browse("http://" + kafka.cluster().node(0).http(), "register", Kafka.name("subject"));
+    }
+
     /** Registers an Avro record with some more fields, and returns its id. Single quotes stand for double ones. */
     private static int register(BrokerNode node, String topic, String fields, Path folder) throws Exception {
         String schema =
@@ -242,21 +268,5 @@ class ConsoleIT {
                 "access",
                 cluster.admin().topic(1),
                 Files.readString(cluster.folder.resolve("admin.password")).strip());
-    }
-
-    private static void browse(String... args) throws Exception {
-        String script =
-                Path.of(ConsoleIT.class.getResource("console.js").toURI()).toString();
-        Child.Result result = Child.run(
-                "",
-                Map.of(
-                        "NODE_PATH",
-                        Tools.nodeModules().toString(),
-                        "LOOKS",
-                        System.getProperty("console.looks", "4"),
-                        "SCREENSHOTS",
-                        System.getProperty("gokafka.screenshots", "")),
-                Stream.concat(Stream.of("node", script), Stream.of(args)).toList());
-        assertEquals(0, result.exit(), result.output());
     }
 }

@@ -1,4 +1,4 @@
-// What ConsoleIT runs: node console.js ADDRESS SCENARIO ARGUMENT... It uses the keyboard alone.
+// What ConsoleIT and OutagesIT run: node console.js ADDRESS SCENARIO ARGUMENT... It uses the keyboard alone.
 const assert = require('assert');
 const axe = require('axe-core');
 const { chromium } = require('playwright-core');
@@ -34,9 +34,20 @@ async function type(label, text) {
 const see = text => page.getByText(text).filter({ visible: true }).first().waitFor();
 
 /** The last two looks have each size and each mode. The steps go on in the last look. */
-const looks = [[360, 'dark'], [1400, 'light'], [360, 'light'], [1400, 'dark']].slice(-process.env.LOOKS);
+const looks = [[360, 'dark'], [1400, 'light'], [375, 'light'], [1280, 'dark']].slice(-process.env.LOOKS);
 
-/** In both sizes and both modes, axe-core finds nothing, and nothing is wider than the window. */
+/** Runs in the page: the short words in tables that stand on two lines. */
+function brokenWords() {
+  const texts = [...document.querySelectorAll('table:not(.records) *')].flatMap(element => [...element.childNodes]).filter(node => node instanceof Text);
+  return texts.flatMap(node => [...node.data.matchAll(/(?<!\S)\w{2,12}(?!\S)/g)].filter(({ 0: word, index }) => {
+    const range = new Range();
+    range.setStart(node, index);
+    range.setEnd(node, index + word.length);
+    return new Set([...range.getClientRects()].filter(box => box.width > 0).map(box => box.top)).size > 1;
+  }).map(([word]) => `the word ${word} is broken`));
+}
+
+/** In both sizes and both modes, axe-core finds nothing, no short word is broken, and nothing is wider than the window. */
 async function inspect(name) {
   await page.waitForFunction(() => !document.querySelector('[aria-busy]'));
   for (const [width, colorScheme] of looks) {
@@ -46,6 +57,7 @@ async function inspect(name) {
       ...(await axe.run()).violations.map(violation => `${violation.id}: ${violation.nodes[0].html}`),
       ...[...document.querySelectorAll('html, dialog')].filter(box => box.scrollWidth > box.clientWidth).map(box => `${box.tagName} is too wide`),
     ]);
+    found.push(...(await page.evaluate(brokenWords)));
     problems.push(...found.map(problem => `${name} ${width} ${colorScheme}: ${problem}`));
     if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}-${width}-${colorScheme}.png` });
   }
@@ -57,7 +69,145 @@ async function open(list, name) {
   await use('link', name);
 }
 
+/** The page's records as JSON lines. The download and the copied command must give the same lines. */
+async function exported(launcher) {
+  await use('button', 'Copy as command');
+  const line = (await page.locator('.copied pre').innerText()).replace('gokafka', launcher);
+  const printed = require('child_process').execSync(`${line} --output json`).toString();
+  const [download] = await Promise.all([page.waitForEvent('download'), use('button', 'Download as JSON lines')]);
+  assert.equal(require('fs').readFileSync(await download.path(), 'utf8'), printed);
+  return printed;
+}
+
+/** Each page of the cluster of OutagesIT, and a pattern that only the whole page has. */
+const PAGES = Object.entries({
+  '': /Groups\s+2\s.*inbound/s,
+  topics: /lonely\s+1\s+3\s/,
+  'topics/lonely/messages': /3 records/,
+  'topics/lonely/partitions': /node3\s+0\s+3/,
+  'topics/lonely/tiering': /Upload lag/,
+  'topics/lonely/groups': /billing/,
+  'topics/orders/schemas': /Avro/,
+  'topics/orders/settings': /retention.ms/,
+  'topics/later/scheduled': /reminder/,
+  groups: /billing\s+empty\s+0\s+4/,
+  'groups/billing': /lonely-0\s+1\s+3\s+2/,
+  queues: /jobs\s+2/,
+  'queues/jobs': /Waiting\s+2.*lonely-0@0/s,
+  schemas: /orders-value/,
+  'schemas/orders-value': /"string"/,
+  transactions: /payer/,
+  'transactions/payer': /producer id/,
+  brokers: /node3/,
+  'brokers/node3': /lonely-0\s+node3\s+0\s+3/,
+  settings: /retention/,
+  'settings/node3': /retention/,
+  quotas: /loader/,
+  access: /zoe.*zoe/s,
+});
+
+/** That cluster has something of each kind. */
+const FALSE_CLAIM = /There is no (?!answer|leader)|No (group|subject|record|user) |has committed no|has not used|keeps no partition|does not exist/;
+
+/** Opens a page anew, and returns its text when no part is loading. */
+async function visit(where) {
+  await page.evaluate(() => (location.hash = '#/nothing'));
+  await see('No such page');
+  await page.evaluate(hash => (location.hash = hash), `#/${where}`);
+  await page.waitForFunction(() => !document.title.startsWith('No such page') && !document.querySelector('[aria-busy]'), null, { timeout: 70000 });
+  return page.innerText('main');
+}
+
 const scenarios = {
+  /** `expected` is as in OutagesIT. */
+  async outage(name, expected) {
+    await see('Quotas');
+    const sections = await page.locator('header nav a').evaluateAll(links => links.map(link => link.hash.slice(2)));
+    assert.deepEqual(sections.filter(section => !PAGES.some(([where]) => where === section)), []);
+    for (const [where, whole] of PAGES) {
+      const text = await visit(where);
+      const warns = (await page.locator('.notice[role]').count()) > 0;
+      const isRight = { WHOLE: whole.test(text) && !warns, WHOLE_OR_WARNING: whole.test(text) || warns, WARNING: warns }[expected];
+      if (!isRight || FALSE_CLAIM.test(text)) problems.push(`${name}: #/${where} misleads:\n${text}`);
+      if (expected === 'WHOLE' || ['', 'topics', 'groups'].includes(where)) await inspect(`${name}-${where.replaceAll('/', '-')}`);
+    }
+  },
+
+  /** Freezes the broker of this console, which the test has started, and leaves that broker frozen. */
+  async freeze(pid) {
+    const freeze = async () => {
+      await see('3 of 3');
+      assert.doesNotMatch(await page.innerText('main'), /out of date/);
+      process.kill(Number(pid), 'SIGSTOP');
+      await page.getByText('3 of 3').waitFor({ state: 'detached', timeout: 15000 });
+      await see('This page is out of date');
+      assert.doesNotMatch(await page.innerText('main'), /All is well/);
+    };
+    await freeze();
+    process.kill(Number(pid), 'SIGCONT');
+    await page.getByText('This page is out of date').waitFor({ state: 'detached' });
+    await freeze();
+    await inspect('frozen');
+    for (const [where] of PAGES) {
+      const text = await visit(where);
+      if (!text.includes('There is no answer yet') || FALSE_CLAIM.test(text)) problems.push(`frozen: #/${where} misleads:\n${text}`);
+    }
+  },
+
+  /** The topic has integers as keys and longs as values. Offset 0 is aborted, and the offsets 2 and 3 are committed. */
+  async formats(topic, launcher) {
+    await open('Topics', topic);
+    await see('5 offsets');
+    await use('button', 'Read');
+    await see('3 records · 1 aborted');
+    await see('1700000000000');
+    await use('button', 'Offset 0 of partition 0');
+    await see('was aborted');
+    assert.doesNotMatch(await page.innerText('main'), /Write again|not decoded/);
+    await inspect('aborted');
+    await page.getByLabel('Keys as').selectOption('int');
+    await see(/^1001$/);
+    await type('Search for', '1002\n');
+    await see('Found 1 in 5 offsets');
+    assert.match(await exported(launcher), /"key":1002,"keyFormat":"int","value":42,"valueFormat":"long"/);
+    await use('button', 'Offset 2 of partition 0');
+    await use('button', 'Write again');
+    await type('Value', '-43');
+    await use('button', 'Write');
+    await use('button', 'Offset 5 of partition 0');
+    await see(/^-43$/);
+    assert.doesNotMatch(await page.innerText('main'), /Value, 3 B/);
+    await use('button', `Empty topic ${topic}`);
+    await use('button', 'Count the records');
+    await type("Type the topic's name", 'another\n');
+    await see('That is not this topic');
+    await inspect('empty');
+    await type("Type the topic's name", `${topic}\n`);
+    await see('Found 0 in 0 offsets');
+  },
+
+  async register(subject) {
+    const check = async fields => {
+      await type('Schema', `syntax = "proto3"; message Order { ${fields} }`);
+      await use('button', 'Check');
+    };
+    await use('link', 'Schemas');
+    await use('button', 'Register a schema');
+    await type('Subject', subject);
+    await page.getByLabel('Format').selectOption('PROTOBUF');
+    await check('string item = 1;');
+    await see('nothing was compared');
+    await use('button', 'Register');
+    await see('Registered version 1');
+    await use('button', 'Register a version');
+    await check('double item = 1;');
+    await see('not compatible at level backward');
+    await inspect('register');
+    await check('string item = 1; int32 count = 2;');
+    await use('button', 'Register');
+    await see('Changes from version 1 to 2');
+  },
+
   async queue(name) {
     await open('Queues', name);
     await see('no workers');
@@ -99,7 +249,7 @@ const scenarios = {
     await use('button', 'Newer');
     await see('order-999950');
     await type('Search for', 'Needle\n');
-    await see('Found 1 in 1,000,000 records');
+    await see('Found 1 in 1,000,000 offsets');
     await use('button', 'Offset 329218 of partition 0');
     assert.deepEqual(await page.locator('pre mark').allTextContents(), ['needle']);
     await see('"id": 9007199254740993,');
@@ -119,7 +269,7 @@ const scenarios = {
     await use('link', 'Messages');
     await see('order-1233');
     await type('Search for', 'needle\n');
-    await see('Found 1 in 1,234 records');
+    await see('Found 1 in 1,234 offsets');
   },
 
   /** The second search drops two rows, keeps one and adds one. */
@@ -211,7 +361,7 @@ const scenarios = {
     await use('button', 'Cancel');
     await open('Topics', topic);
     await type('Search for', 'zürich\n');
-    await see('Found 3 in 3 records');
+    await see('Found 3 in 3 offsets');
     await use('button', 'Offset 0 of partition 0');
     await see('"name": "Zoë"');
     assert.deepEqual(await page.locator('pre mark').allTextContents(), ['Zürich']);
@@ -269,14 +419,9 @@ const scenarios = {
   async decoded(topic, launcher) {
     await open('Topics', topic);
     await type('Filter on fields', 'id > 9007199254740993 and item ~ poison\n');
-    await see('Found 1 in 5 records');
+    await see('Found 1 in 5 offsets');
     assert.deepEqual(await page.locator('mark').allTextContents(), ['"id":9007199254740994', '"item":"poison 2 <img src=x onerror=alert(1)>/ü"']);
-    await use('button', 'Copy as command');
-    const line = (await page.locator('.copied pre').innerText()).replace('gokafka', launcher);
-    const printed = require('child_process').execSync(`${line} --output json`).toString();
-    const [download] = await Promise.all([page.waitForEvent('download'), use('button', 'Download as JSON lines')]);
-    assert.match(printed, /"id":9007199254740994/);
-    assert.equal(require('fs').readFileSync(await download.path(), 'utf8'), printed);
+    assert.match(await exported(launcher), /"id":9007199254740994/);
     await page.goBack();
     await use('button', 'Offset 1 of partition 0');
     await use('button', 'Write again');

@@ -23,8 +23,14 @@ public record DescribeQueues(long maxBytes) implements Request<DescribeQueues.Re
      *
      * @param partitions those whose group and topic the client may describe
      * @param omittedGroups how many share groups did not fit; 0 for a client that may not describe the cluster
+     * @param lacksGroups whether groups may be missing, because a coordinator was loading or busy
      */
-    public record Result(List<QueueFigures> partitions, int omittedGroups) implements Response {
+    public record Result(List<QueueFigures> partitions, int omittedGroups, boolean lacksGroups) implements Response {
+        /** With the answers of all coordinators. */
+        public Result(List<QueueFigures> partitions, int omittedGroups) {
+            this(partitions, omittedGroups, false);
+        }
+
         /** With all groups. */
         public Result(List<QueueFigures> partitions) {
             this(partitions, 0);

@@ -34,6 +34,7 @@ public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage
      * @param traffic by topic; none for topics without any
      * @param groups the groups that it coordinates: first those with members, then those with the latest commits
      * @param omittedGroups how many further groups did not fit
+     * @param lacksGroups whether groups may be missing, because a coordinator was loading or busy
      */
     public record Result(
             String version,
@@ -43,8 +44,22 @@ public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage
             List<Log> logs,
             Map<String, Traffic> traffic,
             List<Group> groups,
-            int omittedGroups)
+            int omittedGroups,
+            boolean lacksGroups)
             implements Response {
+        /** With the answers of all coordinators. */
+        public Result(
+                String version,
+                Duration uptime,
+                Disk disk,
+                List<String> warnings,
+                List<Log> logs,
+                Map<String, Traffic> traffic,
+                List<Group> groups,
+                int omittedGroups) {
+            this(version, uptime, disk, warnings, logs, traffic, groups, omittedGroups, false);
+        }
+
         /** With all groups. */
         public Result(
                 String version,

@@ -131,13 +131,26 @@ final class ConsoleSchemasTest {
     }
 
     @Test
+    void schemaIsCheckedAndRegistered() {
+        String schema = "{'format':'avro','text':'\\'%s\\''}";
+        assertEquals("true", text(cluster.json("POST schemas/n/check", schema.formatted("int")), "newSubject"));
+        assertEquals("true", text(cluster.json("POST schemas/n/versions", schema.formatted("int")), "created"));
+        JsonObject verdict = cluster.json("POST schemas/n/check", schema.formatted("string"));
+        assertEquals("false", text(verdict, "compatible"));
+        assertTrue(verdict.get("conflicts").toString().contains("version 1"), verdict.toString());
+        cluster.assertRefused("INCOMPATIBLE_SCHEMA", "POST schemas/n/versions", schema.formatted("string"));
+        cluster.assertRefused("INVALID_SCHEMA", "POST schemas/n/check", schema.formatted("nothing"));
+        assertEquals("false", text(cluster.json("POST schemas/n/versions", schema.formatted("int")), "created"));
+    }
+
+    @Test
     void jsonThatDoesNotFitIsRefusedWithItsField() {
         cluster.assertRefused("to.city", "POST topics/orders/records", record(first, "{'id':1,'to':{'city':5}}"));
     }
 
     @Test
     void subjectNamesItsVersionsAndTheTopicsThatUseIt() {
-        JsonObject page = cluster.json("GET schemas?sort=versions&limit=1", "");
+        JsonObject page = cluster.json("GET schemas?sort=versions&limit=1&search=d", "");
         assertEquals("2", text(page, "total"));
         assertEquals("orders", text(objects(page, "items").getFirst(), "topic"));
         assertEquals("1", text(cluster.json("GET schemas?topic=orders", ""), "total"));

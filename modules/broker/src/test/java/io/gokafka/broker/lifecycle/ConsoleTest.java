@@ -141,6 +141,10 @@ final class ConsoleTest {
             assertEquals("0:0,1:?", step.get("cursor").getAsString());
             assertEquals(
                     1, objects(step, "failures").getFirst().get("partition").getAsInt());
+            Await.until(
+                    "the list names the partition",
+                    () -> String.valueOf(two.json("GET topics", "").get("incomplete"))
+                            .contains("split-1"));
         }
     }
 
@@ -245,6 +249,7 @@ final class ConsoleTest {
         cluster.produce("paid", 0, TestBatches.plain("after"));
         String committed = "committed=true&direction=backward&limit=1";
         assertEquals(List.of("0@0"), read("paid", committed));
+        assertEquals("[null, \"pending\", null]", marks("paid", ""));
         Await.until(
                 "it is listed",
                 () -> cluster.json("GET transactions", "").toString().contains("\"ongoing\""));
@@ -260,9 +265,76 @@ final class ConsoleTest {
         cluster.assertRefused("no open transaction", "POST transactions/payer/abort", "");
         Await.until("the marker is there", () -> read("paid", committed).size() > 1);
         assertEquals(List.of("0@2", "0@0"), read("paid", committed));
+        assertEquals("[null, \"aborted\", null]", marks("paid", ""));
+        assertEquals("[\"aborted\"]", marks("paid", "direction=backward&from=2&limit=1"));
         assertEquals(
                 404,
                 cluster.send("GET transactions/absent", "", "Host: localhost").status());
+    }
+
+    private String marks(String topic, String query) {
+        return objects(cluster.json("GET topics/" + topic + "/records?" + query, ""), "records").stream()
+                .map(record -> record.get("transaction"))
+                .toList()
+                .toString();
+    }
+
+    @Test
+    void searchLooksAtTheChosenFormats() {
+        create("counts", 1);
+        String write = "POST topics/counts/records";
+        cluster.json(write, "{'key':'7','keyFormat':'int','value':'42','valueFormat':'long'}");
+        cluster.json(write, "{'key':'8','keyFormat':'int','value':'1700000000000','valueFormat':'long'}");
+        cluster.json(write, "{'value':'text'}");
+
+        assertEquals(List.of(), read("counts", "decode=true&search=42"));
+        assertEquals(List.of("0@0"), read("counts", "valueFormat=long&search=42"));
+        assertEquals(List.of("0@1"), read("counts", "valueFormat=auto&filter=value%3E100"));
+        assertEquals(List.of("0@1"), read("counts", "keyFormat=int&filter=key%3D8"));
+        assertEquals(
+                0,
+                cluster.json("GET topics/counts/records?valueFormat=auto", "")
+                        .get("undecoded")
+                        .getAsInt());
+        assertTrue(cluster.json("GET topics/counts/records?valueFormat=long", "")
+                .toString()
+                .contains("needs 8 bytes, not 4"));
+        cluster.assertRefused("allowed are auto", "GET topics/counts/records?valueFormat=big", "");
+        cluster.assertRefused("too large", write, "{'value':'70000','valueFormat':'short'}");
+        cluster.assertRefused("only one", write, "{'valueBase64':'AA==','valueFormat':'short'}");
+    }
+
+    private String emptying(String topic) {
+        JsonObject preview = cluster.json("GET topics/" + topic + "/empty", "");
+        return "{'topicId':" + preview.get("topicId") + ",'ends':" + preview.get("ends") + "}";
+    }
+
+    @Test
+    void emptyingDeletesOnlyWhatItsPreviewHasCounted() {
+        create("full", 2);
+        cluster.produce("full", 0, TestBatches.plain("a", "b"));
+        String counted = emptying("full");
+        cluster.produce("full", 0, TestBatches.plain("later"));
+
+        cluster.json("POST topics/full/empty", counted);
+        assertEquals(List.of("0@2"), read("full", ""));
+
+        cluster.json("DELETE topics/full", "");
+        create("full", 2);
+        cluster.assertRefused("another topic", "POST topics/full/empty", counted);
+    }
+
+    @Test
+    void emptyingHasTheGuardsOfTheCommand() {
+        create("kept", 1);
+        cluster.produce("kept", 0, TestBatches.plain("a"));
+        String counted = emptying("kept");
+
+        cluster.json("PATCH topics/kept", "{'settings':{'deletion.protection':'true'}}");
+        cluster.assertRefused("is protected", "POST topics/kept/empty", counted);
+        assertEquals(List.of("0@0"), read("kept", ""));
+        cluster.ask(new CreateTopic("table", 1, 1, Map.of("cleanup.policy", "compact"), false));
+        cluster.assertRefused("cleanup.policy", "GET topics/table/empty", "");
     }
 
     @Test

@@ -33,7 +33,7 @@ export function withQuery(query, where = `#/${split()[0]}`) {
 }
 
 /** The records from an offset on, with the first one open. With `group`, the page shows where that group stands. */
-export const recordLink = (topic, partition, offset, group) =>
-  withQuery({ partition, from: 'offset', offset, group }, path`#/topics/${topic}/messages`);
+export const recordLink = (topic, partition, offset, group, formats) =>
+  withQuery({ partition, from: 'offset', offset, group, ...formats }, path`#/topics/${topic}/messages`);
 
 export const schemaLink = (subject, version) => withQuery({ version }, path`#/schemas/${subject}`);

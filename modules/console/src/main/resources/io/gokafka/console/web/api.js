@@ -1,34 +1,52 @@
 // The broker's JSON API.
 import { useEffect, useState } from './lib.js';
+import { useReport } from './gaps.js';
 
 const REFRESH_MILLIS = 2500;
+const LATE_MILLIS = 4000;
+const REFRESH_TIMEOUT_MILLIS = 20000;
+
+/** Longer than a broker waits for other brokers, so that the broker's own reason arrives. */
+const CALL_TIMEOUT_MILLIS = 60000;
 
 /** A template tag that makes each value one segment of a path. */
 export const path = (parts, ...names) => String.raw(parts, ...names.map(encodeURIComponent));
 
-/** Answers with the JSON, or throws an error whose message is for the user. */
-export async function call(method, where, fields = {}, { signal, authorization = sessionStorage.authorization } = {}) {
-  const reads = method === 'GET';
-  const response = await fetch(`api/v1/${where}${reads ? `?${new URLSearchParams(fields)}` : ''}`, {
+/**
+ * Answers with the JSON, or throws an error whose message is for the user. A frozen broker keeps its connections open, so each call has a
+ * `timeout` in milliseconds. `changes` is false for a call that only reads, whatever its method.
+ */
+export async function call(method, where, fields = {}, options = {}) {
+  const isGet = method === 'GET';
+  const { signal, authorization = sessionStorage.authorization, timeout = CALL_TIMEOUT_MILLIS, changes = !isGet } = options;
+  const unanswered = () => {
+    throw new Error(changes
+      ? 'the broker has not answered, so the change may or may not have been made; check that before you repeat the change'
+      : 'the broker does not answer; check that it runs, or open the console of another broker');
+  };
+  const response = await fetch(`api/v1/${where}${isGet ? `?${new URLSearchParams(fields)}` : ''}`, {
     method,
-    signal,
+    signal: AbortSignal.any([signal, AbortSignal.timeout(timeout)].filter(Boolean)),
     // With X-Requested-With, an answer of 401 has no challenge, so the browser opens no dialog of its own.
     headers: { 'Gokafka-Console': '1', 'X-Requested-With': 'fetch', ...(authorization && { Authorization: authorization }) },
-    body: reads ? undefined : JSON.stringify(fields),
-  }).catch(() => {
-    throw new Error('the broker does not answer; start it, or open the console of another broker');
-  });
+    body: isGet ? undefined : JSON.stringify(fields),
+  }).catch(unanswered);
+  const text = await response.text().catch(unanswered);
   const isJson = response.headers.get('Content-Type')?.includes('json');
-  const answer = isJson ? await response.json() : { message: await response.text() };
+  if (!isJson && (response.ok || response.status === 502 || response.status === 504)) unanswered(); // a proxy has answered instead
+  const answer = isJson ? JSON.parse(text) : { message: text };
   if (response.ok) return answer;
   if (response.status === 401 && where !== 'session') changed();
-  throw Object.assign(new Error(answer.message), { status: response.status });
+  throw Object.assign(new Error(answer.message), { status: response.status, incomplete: answer.incomplete });
 }
 
 /** Makes everything on the page ask again. */
 export const changed = () => dispatchEvent(new Event('changed'));
 
-/** Asks again and again while the page is seen. The last answer stays beside an error that may pass. */
+/**
+ * Asks again and again while the page is seen. The state has the last answer as `data`, and its time as `at`. That answer stays while the next
+ * one is `late`, and beside an `error` that may pass.
+ */
 export function useApi(where, query = {}, every = REFRESH_MILLIS) {
   const [state, setState] = useState({});
   useEffect(() => {
@@ -40,10 +58,12 @@ export function useApi(where, query = {}, every = REFRESH_MILLIS) {
     const load = async () => {
       stop();
       const { signal } = (running = new AbortController());
-      const next = await call('GET', where, query, { signal }).then(
-        data => () => ({ data }),
-        error => old => ({ error, data: error.status < 429 ? undefined : old.data }));
+      timer = setTimeout(() => setState(old => ({ ...old, late: true })), LATE_MILLIS);
+      const next = await call('GET', where, query, { signal, timeout: REFRESH_TIMEOUT_MILLIS }).then(
+        data => () => ({ data, at: Date.now() }),
+        error => old => ({ error, at: old.at, data: error.status < 429 ? undefined : old.data }));
       if (signal.aborted) return;
+      clearTimeout(timer);
       setState(next);
       if (!document.hidden) timer = setTimeout(load, every);
     };
@@ -55,5 +75,6 @@ export function useApi(where, query = {}, every = REFRESH_MILLIS) {
       events.forEach(name => removeEventListener(name, load));
     };
   }, [where, JSON.stringify(query)]);
+  useReport(state);
   return state;
 }

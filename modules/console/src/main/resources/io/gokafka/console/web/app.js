@@ -3,7 +3,7 @@ import { html, render, Session, useEffect, useState } from './lib.js';
 import { address } from './address.js';
 import { call, changed, useApi } from './api.js';
 import { Field, Form } from './forms.js';
-import { Links, Loaded, Title } from './ui.js';
+import { Gaps, Links, Loaded, Title } from './ui.js';
 import { Access } from './pages/access.js';
 import { Broker, Brokers, BrokerSettings } from './pages/brokers.js';
 import { Group, Groups } from './pages/groups.js';
@@ -26,7 +26,7 @@ function Login() {
   const logIn = async ({ user, password }) => {
     const pair = String.fromCharCode(...new TextEncoder().encode(`${user}:${password}`));
     const authorization = user ? `Basic ${btoa(pair)}` : `Bearer ${password}`;
-    sessionStorage.authorization = (await call('POST', 'session', {}, { authorization })).authorization;
+    sessionStorage.authorization = (await call('POST', 'session', {}, { authorization, changes: false })).authorization;
     if (address()[0] === 'login') location.hash = '#/';
     changed();
   };
@@ -94,8 +94,9 @@ function App() {
   return html`
     <${Header} session=${state.data} section=${section} />
     <main>
+      <${Gaps} />
       ${state.error?.status === 401 ? html`<${Login} />` : html`
-        <${Loaded} state=${state.data ? { data: state.data } : state}>${session => html`
+        <${Loaded} state=${state}>${session => html`
           <${Session.Provider} value=${{ ...session, tell }}><${Page} key=${name} name=${name} tab=${tab} /><//>`}
         <//>`}
       <p class="toast" role="status">${message}</p>

@@ -4,6 +4,9 @@ const known = format => value => (value == null ? '–' : format(value));
 export const count = known(value => value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 1 : 0 }));
 export const plural = (number, noun) => `${count(number)} ${noun}${number === 1 ? '' : 's'}`;
 
+/** A sum of which some parts may be missing. */
+export const atLeast = (isPartial, value, format = count) => (!isPartial ? format(value) : value ? `≥ ${format(value)}` : 'unknown');
+
 export const bytes = known(value => {
   const power = Math.min(5, Math.floor(Math.log10(Math.max(1, value)) / 3));
   return `${(value / 1000 ** power).toFixed(power ? 1 : 0)} ${['B', 'kB', 'MB', 'GB', 'TB', 'PB'][power]}`;
@@ -47,7 +50,8 @@ export const formatName = format => (format === 'JSON' ? 'JSON Schema' : format[
 export const clock = millis => new Date(millis).toLocaleTimeString('sv');
 export const time = millis => (millis < 0 ? 'no time' : `${new Date(millis).toLocaleString('sv')}.${String(millis % 1000).padStart(3, '0')}`);
 
-export const day = millis => new Date(millis).toLocaleString('sv').slice(0, -3);
+export const moment = millis => new Date(millis).toLocaleString('sv');
+export const day = millis => moment(millis).slice(0, -3);
 
 /** A time of ISO 8601 as a field for a local time takes it. */
 export const localTime = text => new Date(text).toLocaleString('sv').replace(' ', 'T');

@@ -14,7 +14,7 @@ export function Field({ label, hint, options, ...more }) {
     <div class="field">
       <label for=${id}>${label}</label>
       ${options
-        ? html`<select ...${common}>${Object.entries(options).map(([value, text]) => html`<option value=${value}>${text}</option>`)}</select>`
+        ? html`<select ...${common}>${Object.entries(options).map(([value, text]) => html`<option value=${value} defaultSelected=${value === more.defaultValue}>${text}</option>`)}</select>`
         : html`<${more.rows ? 'textarea' : 'input'} ...${common} />`}
       ${hint && html`<small id="${id}-hint">${hint}</small>`}
     </div>`;

@@ -4,6 +4,7 @@ import { currentQuery, withQuery } from './address.js';
 import { useApi } from './api.js';
 import { count } from './format.js';
 import { Check, Field } from './forms.js';
+import { isOld } from './gaps.js';
 import { Loaded } from './ui.js';
 
 const PAGE = 50;
@@ -46,6 +47,8 @@ export function List({ from, query, search, sorts, flag, empty, inAddress, above
     if (inAddress) history.replaceState(null, '', withQuery({ ...chosen, offset: chosen.offset || null }));
   }, [chosen]);
   const choose = ({ target }) => setChosen(old => ({ ...old, offset: 0, [target.name]: target.type === 'checkbox' ? target.checked : target.value }));
+  const nothing = state.data?.incomplete || isOld(state) ? 'No entry is known now, but some may exist. The warning above says why.'
+    : chosen.search ? 'Nothing has this in its name.' : empty;
   return html`
     ${search && html`
       <div class="row controls" onInput=${choose}>
@@ -56,7 +59,7 @@ export function List({ from, query, search, sorts, flag, empty, inAddress, above
     <${Loaded} state=${state}>${page => html`
       ${above?.(page)}
       ${page.omitted > 0 && html`<p class="notice warn">To save memory, this list and its search leave out ${count(page.omitted)} more. The command line lists all.</p>`}
-      ${page.total ? html`<${Table} rows=${page.items} ...${table} />` : html`<p class="card quiet">${chosen.search ? 'Nothing has this in its name.' : empty}</p>`}
+      ${page.total ? html`<${Table} rows=${page.items} ...${table} />` : html`<p class="card quiet">${nothing}</p>`}
       <${Pager} total=${page.total} offset=${chosen.offset} go=${offset => setChosen({ ...chosen, offset })} />`}
     <//>`;
 }

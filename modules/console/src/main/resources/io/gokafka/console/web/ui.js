@@ -1,6 +1,7 @@
 // The parts that all pages are made of.
 import { html, useLayoutEffect, useRef } from './lib.js';
-import { clock, sentence, visible } from './format.js';
+import { clock, moment, sentence, visible } from './format.js';
+import { useGaps } from './gaps.js';
 
 /** The page's heading. It takes the focus, so that the keyboard goes on from there. */
 export function Title({ text, children }) {
@@ -24,10 +25,24 @@ export const Problem = ({ error }) => error && html`<p class="notice bad" role="
 
 export const Badge = ({ kind = '', children }) => html`<span class="badge ${kind}">${children}</span>`;
 
-/** What `useApi` gives: its error, and its answer through the function that is the child. */
-export const Loaded = ({ state: { data, error }, children }) => html`
-  <${Problem} error=${error} />
-  ${data ? children(data) : !error && html`<p class="quiet" aria-busy="true">Loading…</p>`}`;
+/** What `useApi` gives: its error, and its answer through the function that is the child. `Gaps` shows the error beside an old answer. */
+export const Loaded = ({ state: { data, error, late }, children }) => html`
+  <${Problem} error=${!data && error} />
+  ${data ? children(data) : !error && (late
+    ? html`<p class="notice warn" role="status">There is no answer yet. This broker, or a broker that it needs, may be down.</p>`
+    : html`<p class="quiet" aria-busy="true">Loading…</p>`)}`;
+
+/** The page's warnings about old and incomplete answers. */
+export function Gaps() {
+  const { missing, old } = useGaps();
+  return html`
+    ${old && html`
+      <p class="notice bad old" role="alert">
+        <strong>This page is out of date.</strong> The last answer came at ${moment(old.at)}. ${sentence(old.error?.message ?? 'the broker is late with its answer')}
+      </p>`}
+    ${missing.length > 0 && html`
+      <div class="notice warn" role="status"><strong>This page is incomplete.</strong><ul>${missing.map(text => html`<li>${text}</li>`)}</ul></div>`}`;
+}
 
 /** Each of `all` is a label, a value, and whether that is bad. */
 export const Figures = ({ all }) => html`
@@ -35,13 +50,13 @@ export const Figures = ({ all }) => html`
     ${all.map(([label, value, bad]) => html`<div class="card"><dt>${label}</dt><dd class=${bad ? 'bad' : ''}>${value}</dd></div>`)}
   </dl>`;
 
-export function Chart({ title, points = [], format }) {
+export function Chart({ title, points = [], format, isUnknown }) {
   const [first, last] = [points[0], points.at(-1)];
   const top = Math.max(0, ...points.map(point => point.value));
   const line = points.map(point => `${(100 * (point.time - first.time)) / (last.time - first.time || 1)},${100 - (100 * point.value) / (top || 1)}`).join(' ');
   return html`
     <figure class="card">
-      <figcaption class="row"><span class="quiet grow">${title}</span><strong>${format(last?.value)}</strong></figcaption>
+      <figcaption class="row"><span class="quiet grow">${title}</span><strong>${isUnknown ? 'unknown' : format(last?.value)}</strong></figcaption>
       <small>${points.length > 1 ? `peak ${format(top)}` : 'collecting…'}</small>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label="${title}: from ${format(first?.value)} to ${format(last?.value)}">
         ${points.length > 1 && html`<polygon points="0,100 ${line} 100,100" /><polyline points=${line} />`}

@@ -9,6 +9,7 @@ import java.io.Writer;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,21 +73,25 @@ public final class Json {
             case Enum<?> constant ->
                 out.value(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
             case BrokerId _, HostPort _ -> out.value(value.toString());
-            case java.lang.Record fields -> writeComponents(fields, out);
+            case java.lang.Record fields -> write(fieldsOf(fields), out);
             default -> out.value(value.toString());
         }
     }
 
-    private static void writeComponents(java.lang.Record fields, JsonWriter out) throws IOException {
-        out.beginObject();
-        for (Method accessor : ACCESSORS.get(fields.getClass())) {
+    /** The fields of a record or a map in their order, as a new map to which the caller may add. */
+    public static Map<Object, Object> fieldsOf(Object object) {
+        if (object instanceof Map<?, ?> map) {
+            return new LinkedHashMap<>(map);
+        }
+        Map<Object, Object> fields = new LinkedHashMap<>();
+        for (Method accessor : ACCESSORS.get(object.getClass())) {
             try {
-                write(accessor.invoke(fields), out.name(accessor.getName()));
+                fields.put(accessor.getName(), accessor.invoke(object));
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(accessor + " cannot be read", e);
             }
         }
-        out.endObject();
+        return fields;
     }
 
     /** Collects what Gson writes, and escapes DEL and surrogates too. A lone surrogate has no form in UTF-8. Backspace and form

@@ -3,25 +3,30 @@ import { html, Session, useContext } from '../lib.js';
 import { call, path, useApi } from '../api.js';
 import { byteRate, bytes, count, sentence, span } from '../format.js';
 import { Change, Check, Field } from '../forms.js';
+import { isOld } from '../gaps.js';
 import { List, partitionName, Table } from '../table.js';
 import { Badge, Loaded, Section, Title } from '../ui.js';
 import { Settings } from './settings.js';
 
-export const Brokers = () => html`
-  <${Title} text="Brokers" />
-  <p><a href="#/settings">Settings of the cluster</a></p>
-  <${Loaded} state=${useApi('overview')}>${overview => html`
-    <${BrokerTable} brokers=${overview.brokers} />
-    <${Moves} ...${overview} />`}
-  <//>`;
+export function Brokers() {
+  const state = useApi('overview');
+  return html`
+    <${Title} text="Brokers" />
+    <p><a href="#/settings">Settings of the cluster</a></p>
+    <${Loaded} state=${state}>${overview => html`
+      <${BrokerTable} brokers=${overview.brokers} old=${isOld(state)} />
+      <${Moves} ...${overview} />`}
+    <//>`;
+}
 
 export function Broker({ name }) {
-  const broker = useApi('overview').data?.brokers.find(each => each.info.id === name);
+  const state = useApi('overview');
+  const broker = state.data?.brokers.find(each => each.info.id === name);
   return html`
     <${Title} text="Broker ${name}" />
     <p><a href=${path`#/settings/${name}`}>Settings of this broker</a></p>
     ${broker && html`
-      <${BrokerTable} brokers=${[broker]} />
+      <${BrokerTable} brokers=${[broker]} old=${isOld(state)} />
       <p class="row quiet">${Object.entries(broker.info.endpoints).sort().map(([kind, address]) => html`<span>${kind} <code>${address}</code></span>`)}</p>`}
     <${Section} title="Replicas">
       <${Partitions} from=${path`brokers/${name}/replicas`} search="Find a topic" sorts=${{ name: 'Name', bytes: 'Size' }} />
@@ -38,11 +43,11 @@ const told = cell => broker => (broker.version ? cell(broker) : '–');
 
 const Disk = ({ total, free }) => html`<progress aria-label="Disk in use" max=${total} value=${total - free} /> ${bytes(free)} free`;
 
-export const BrokerTable = ({ brokers }) => html`
+export const BrokerTable = ({ brokers, old }) => html`
   <${Table} label="Brokers" rows=${brokers} id=${broker => broker.info.id} columns=${[
     ['Broker', ({ info }) => html`<a href=${path`#/brokers/${info.id}`}>${info.id}</a>`],
     ['Number', ({ info }) => info.number, 'right'], // Kafka's clients know a broker by this number
-    ['State', ({ info }) => html`<${Badge} kind=${info.alive ? '' : 'bad'}>${info.alive ? 'up' : 'down'}${info.leaving && ', leaving'}<//>`],
+    ['State', ({ info }) => html`<${Badge} kind=${info.alive ? '' : 'bad'}>${old && 'was '}${info.alive ? 'up' : 'down'}${info.leaving && ', leaving'}<//>`],
     ['Rack', ({ info }) => info.rack ?? '–'],
     ['Leads', broker => count(broker.leaders), 'right'],
     ['Replicas', broker => count(broker.replicas), 'right'],

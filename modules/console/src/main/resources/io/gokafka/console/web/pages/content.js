@@ -7,9 +7,14 @@ const BRIEF = 200;
 const FIRST_BYTES = 1024;
 const TOKEN = /"(?:\\.|[^"\\])*"|\{\}|\[\]|[{}[\],:]|[^\s{}[\],:]+/g;
 
-export const isBinary = part => part.base64 && !part.decoded;
-export const textOf = part => part.decoded?.json ?? part.text;
-export const isCut = part => !!(part?.cut || part?.decoded?.cut);
+/** The formats without a schema, by their names in the API. */
+export const FORMATS = {
+  string: 'String', hex: 'Hex', short: 'Short', int: 'Integer', long: 'Long', float: 'Float', double: 'Double', boolean: 'Boolean', uuid: 'UUID', 'binary-uuid': 'Binary UUID',
+};
+
+export const isBinary = part => part.base64 && !part.decoded && !part.formatted;
+export const textOf = part => part.decoded?.json ?? part.formatted?.text ?? part.text;
+export const isCut = part => !!(part?.cut || part?.decoded?.cut || part?.formatted?.cut);
 
 /** One character for each byte. */
 const bytesOf = part => (part.base64 ? atob(part.text) : Array.from(new TextEncoder().encode(part.text), byte => String.fromCharCode(byte)).join(''));

@@ -6,6 +6,7 @@ import { command, count, plural, time, visible } from '../format.js';
 import { Change, Check } from '../forms.js';
 import { Table } from '../table.js';
 import { Badge, Loaded, Section } from '../ui.js';
+import { textOf } from './content.js';
 
 const REFRESH_MILLIS = 5000;
 const PREVIEW = 120;
@@ -15,7 +16,7 @@ const place = ({ record }) => `${record.partition}@${record.offset}`;
 function preview({ key, value }) {
   const bytes = value ?? key;
   if (!bytes) return html`<span class="quiet">no copy</span>`;
-  const text = bytes.decoded?.json ?? bytes.text;
+  const text = textOf(bytes);
   return visible(text.length > PREVIEW ? `${text.slice(0, PREVIEW)}…` : text);
 }
 
@@ -23,7 +24,7 @@ export function DeadLetters({ name }) {
   const session = useContext(Session);
   const [cursor, setCursor] = useState();
   const [chosen, setChosen] = useState([]);
-  const state = useApi(path`queues/${name}/dead-letters`, { decode: true, ...(cursor && { cursor }) }, REFRESH_MILLIS);
+  const state = useApi(path`queues/${name}/dead-letters`, { keyFormat: 'auto', valueFormat: 'auto', ...(cursor && { cursor }) }, REFRESH_MILLIS);
   const isChosen = letter => chosen.some(each => place(each) === place(letter));
   const toggle = letter => setChosen(isChosen(letter) ? chosen.filter(each => place(each) !== place(letter)) : [...chosen, letter]);
   const send = async ({ force }) => {

@@ -1,7 +1,7 @@
 // Records outside of the console: as JSON lines, which 'gokafka produce --input json' reads, and as a command.
 import { command } from '../format.js';
 import { isCut } from './content.js';
-import { isSearch, loadWhole, offsetsOf } from './scan.js';
+import { formatsOf, isSearch, loadWhole, offsetsOf } from './scan.js';
 
 export const isWhole = record =>
   record.headers.length === record.headerCount && ![record.key, record.value, ...record.headers.flatMap(header => [header, header.value])].some(isCut);
@@ -16,6 +16,10 @@ export async function whole(topic, listed) {
 /** Decoded JSON is put in as it is, so that large numbers stay exact. */
 function field(name, part) {
   if (!part) return `"${name}":null`;
+  if (part.formatted) {
+    const { text, format, literal } = part.formatted;
+    return `"${name}":${literal ? text : JSON.stringify(text)},"${name}Format":"${format}"`;
+  }
   if (!part.decoded) return `"${name}${part.base64 ? 'Base64' : ''}":${JSON.stringify(part.text)}`;
   const { json, schemaId, message } = part.decoded;
   return `"${name}":${json},"${name}SchemaId":${schemaId}${message ? `,"${name}Message":${JSON.stringify(message)}` : ''}`;
@@ -38,8 +42,10 @@ export async function download(topic, records) {
 
 const isDecoded = record => !!(record.key?.decoded || record.value?.decoded);
 
+const formatFlags = ({ keyFormat, valueFormat }) => ({ 'key-format': keyFormat, 'value-format': valueFormat });
+
 export const recordCommand = (session, topic, record) =>
-  command(session, 'consume', { topic, partition: record.partition, from: record.offset, 'max-messages': 1, decode: isDecoded(record) });
+  command(session, 'consume', { topic, partition: record.partition, from: record.offset, 'max-messages': 1, decode: isDecoded(record), ...formatFlags(formatsOf(record)) });
 
 /** The command names the offsets that the page has passed, so it gives the same records later too. */
 export function pageCommand(session, topic, query, { low, high, records }) {
@@ -47,6 +53,7 @@ export function pageCommand(session, topic, query, { low, high, records }) {
   const ranges = [...firsts].filter(([partition, first]) => query.live || ends.get(partition) > first)
     .map(([partition, first]) => `${partition}:${first}-${query.live ? '' : ends.get(partition) - 1}`);
   if (!ranges.length) throw new Error('this page has no records; read some first');
+  const guessed = part => records.some(record => record[part]?.formatted) && 'auto';
   return command(session, 'consume', {
     topic,
     offsets: ranges.join(','),
@@ -57,5 +64,6 @@ export function pageCommand(session, topic, query, { low, high, records }) {
     isolation: query.committed && 'read_committed',
     follow: !!query.live,
     decode: isSearch(query) || !!query.live || records.some(isDecoded),
+    ...formatFlags({ keyFormat: guessed('key'), valueFormat: guessed('value'), ...query }),
   });
 }

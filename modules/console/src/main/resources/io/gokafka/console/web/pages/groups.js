@@ -2,7 +2,7 @@
 import { html, useState } from '../lib.js';
 import { call, path, useApi } from '../api.js';
 import { recordLink } from '../address.js';
-import { count, plural, visible } from '../format.js';
+import { atLeast, count, plural, visible } from '../format.js';
 import { Change, Field } from '../forms.js';
 import { List, Pager, partitionName, Table } from '../table.js';
 import { Badge, Chart, Loaded, Section, Title } from '../ui.js';
@@ -18,7 +18,7 @@ export const GroupList = list => html`
     ['Group', group => html`<a href=${path`#/groups/${group.name}`}>${visible(group.name) || '(no name)'}</a>`],
     ['State', State],
     ['Members', group => count(group.members), 'right'],
-    ['Lag', group => html`${group.growing && html`<${Badge} kind="warn">growing<//> `}${count(group.lag)}`, 'right'],
+    ['Lag', group => html`${group.growing && html`<${Badge} kind="warn">growing<//> `}${atLeast(group.partial, group.lag)}`, 'right'],
     ['Topics', group => some(group.topics, group.topicCount), 'wide'],
   ]} />`;
 
@@ -42,7 +42,7 @@ export function Group({ name }) {
     <//>
     <${Loaded} state=${state}>${group => html`
       <p class="quiet">${State(group)} ${plural(group.members, 'member')} · ${group.type} protocol</p>
-      <${Chart} title="Lag, in records" points=${group.history} format=${count} />
+      <${Chart} title="Lag, in records" points=${group.history} isUnknown=${!!group.incomplete} format=${count} />
       <${Offsets} at=${at} name=${name} />
       <${Members} at=${at} />`}
     <//>`;

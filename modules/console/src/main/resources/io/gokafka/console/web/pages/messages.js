@@ -4,6 +4,7 @@ import { useQuery, withQuery } from '../address.js';
 import { count, localTime, plural, sentence, span } from '../format.js';
 import { Check, CopyCommand, Field, valuesOf } from '../forms.js';
 import { Problem } from '../ui.js';
+import { FORMATS } from './content.js';
 import { download, pageCommand } from './export.js';
 import { GroupPosition } from './position.js';
 import { Records } from './record.js';
@@ -12,7 +13,8 @@ import { isSearch, useScan } from './scan.js';
 const FROM = { newest: 'The newest', start: 'The start', offset: 'An offset', time: 'A time', end: 'Now' };
 const IN = { all: 'Anywhere', value: 'Values', key: 'Keys', headers: 'Headers' };
 const SIZES = { 20: '20', 50: '50', 200: '200' };
-const DEFAULTS = { from: 'newest', in: 'all', size: '50' };
+const READ_AS = { auto: 'Automatic', schema: 'Schema', ...FORMATS };
+const DEFAULTS = { from: 'newest', in: 'all', size: '50', keyFormat: 'auto', valueFormat: 'auto' };
 const NAMED_FAILURES = 8;
 
 export function Messages({ topic }) {
@@ -60,6 +62,7 @@ function Query({ topic, query, scan }) {
     if (next === location.hash) scan.read();
     else location.hash = next;
   };
+  const submit = ({ target }) => target.form.requestSubmit();
   const field = (label, name, more) => html`<${Field} label=${label} name=${name} value=${fields[name] ?? ''} ...${more} />`;
   const check = (label, name, more) => html`<${Check} label=${label} name=${name} checked=${!!fields[name]} ...${more} />`;
   return html`
@@ -69,7 +72,7 @@ function Query({ topic, query, scan }) {
         ${field('Filter on fields', 'filter', { type: 'search', placeholder: 'customer.country = DE and total > 100' })}
         <button class="primary">Read</button>
         <button type="button" aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>Options</button>
-        ${check('Live', 'live', { onChange: ({ target }) => target.form.requestSubmit() })}
+        ${check('Live', 'live', { onChange: submit })}
       </div>
       <div class="row controls options" hidden=${!isOpen} onInvalidCapture=${() => setOpen(true)}>
         ${field('From', 'from', { options: FROM })}
@@ -77,6 +80,8 @@ function Query({ topic, query, scan }) {
         ${fields.from === 'time' && field('Local time', 'time', { type: 'datetime-local', step: 1, required: true })}
         ${field('Partition', 'partition', { inputmode: 'numeric', placeholder: `All ${topic.partitions}` })}
         ${field('Search in', 'in', { options: IN })}
+        ${field('Keys as', 'keyFormat', { options: READ_AS, onChange: submit })}
+        ${field('Values as', 'valueFormat', { options: READ_AS, onChange: submit })}
         ${field('Page size', 'size', { options: SIZES })}
         ${check('Regular expression', 'regex')}
         ${check('Committed only', 'committed')}
@@ -92,10 +97,14 @@ function Failures({ failures }) {
     <p class="notice warn" role="alert">The records of partition${failures.length > 1 && 's'} ${named}${others} are missing here. ${sentence(failures[0].message)}</p>`;
 }
 
-function Progress({ query, busy, high, records, found, scanned, left, secondsLeft, undecoded }) {
+const aborted = records => records.filter(record => record.transaction === 'aborted').length;
+
+function Progress({ query, busy, high, records, found, scanned, left, secondsLeft, undecoded, failures }) {
   const isWorking = busy && left > 0;
   const facts = high ? [
-    isSearch(query) ? `Found ${count(found)} in ${plural(scanned, 'record')}` : plural(found, 'record'),
+    isSearch(query) ? `Found ${count(found)} in ${plural(scanned, 'offset')}` : plural(found, 'record'),
+    failures.length > 0 && `${plural(failures.length, 'partition')} not read`,
+    aborted(records) > 0 && `${count(aborted(records))} aborted`,
     found > records.length && `the last ${records.length} are shown`,
     isSearch(query) && undecoded > 0 && `${count(undecoded)} not decoded, and searched as bytes`,
     isWorking && `${count(left)} to go`,
@@ -129,5 +138,6 @@ function Download({ topic, records }) {
   const [error, setError] = useState();
   return html`
     <button onClick=${() => download(topic, records).then(() => setError(), setError)}>Download as JSON lines</button>
+    ${aborted(records) > 0 && html`<small>The file includes aborted records. The option "Committed only" leaves them out.</small>`}
     <${Problem} error=${error} />`;
 }

@@ -1,7 +1,8 @@
 // The cluster at a glance.
 import { html } from '../lib.js';
 import { path, useApi } from '../api.js';
-import { byteRate, bytes, clock, count, plural, span, visible } from '../format.js';
+import { atLeast, byteRate, bytes, clock, count, plural, span, visible } from '../format.js';
+import { isOld } from '../gaps.js';
 import { Badge, Chart, Figures, Loaded, Section, Title } from '../ui.js';
 import { Table } from '../table.js';
 import { BrokerTable, Moves } from './brokers.js';
@@ -10,7 +11,7 @@ export function Overview() {
   const state = useApi('overview');
   return html`
     <${Title} text="Overview">${state.data?.time > 0 && html`<small>as of ${clock(state.data.time)}</small>`}<//>
-    <${Loaded} state=${state}>${data => html`<${Cluster} ...${data} />`}<//>`;
+    <${Loaded} state=${state}>${data => data.time > 0 && html`<${Cluster} ...${data} old=${isOld(state)} />`}<//>`;
 }
 
 function Balance({ activity, left }) {
@@ -45,28 +46,30 @@ const Named = ({ groups = [], transactions = [] } = {}) => [
   ...transactions.map(name => html` <a href=${path`#/transactions/${name}`}>Show transaction ${visible(name)}.</a>`),
 ];
 
-function Cluster({ attention, backups, balance, brokers, concerns, counts, history, links, moving, ...rest }) {
+function Cluster({ backups, balance, brokers, concerns, counts, history, links, moving, old, incomplete, ...rest }) {
+  const attention = rest.attention.filter(text => !incomplete?.includes(text));
+  const current = value => (old ? 'unknown' : value);
   const up = brokers.filter(broker => broker.info.alive).length;
   return html`
     ${attention.length ? html`
       <section class="notice ${counts.withoutLeader ? 'bad' : 'warn'}">
         <h2>Needs attention</h2>
         <ul>${attention.map(text => html`<li>${text}${Named(concerns.find(concern => concern.text === text))}</li>`)}</ul>
-      </section>` : html`<p class="notice">All is well: every broker is up, and every partition has its leader and its replicas.</p>`}
+      </section>` : !old && !incomplete && html`<p class="notice">All is well: every broker is up, and every partition has its leader and its replicas.</p>`}
     <${Figures} all=${[
-      ['Brokers up', `${up} of ${brokers.length}`, up < brokers.length],
+      ['Brokers up', current(`${up} of ${brokers.length}`), up < brokers.length],
       ['Topics', count(counts.topics)],
-      ['Groups', count(counts.groups)],
+      ['Groups', atLeast(rest.partialGroups, counts.groups)],
       ['Partitions, with internal', count(counts.partitions)],
-      ['Without a leader', count(counts.withoutLeader), counts.withoutLeader],
-      ['Replica missing', count(counts.underReplicated), counts.underReplicated],
+      ['Without a leader', current(count(counts.withoutLeader)), counts.withoutLeader],
+      ['Replica missing', current(count(counts.underReplicated)), counts.underReplicated],
     ]} />
     <div class="charts">
-      <${Chart} title="Records in" points=${history.recordsIn} format=${rate => `${count(rate)}/s`} />
-      <${Chart} title="Bytes in" points=${history.bytesIn} format=${byteRate} />
-      <${Chart} title="Bytes out" points=${history.bytesOut} format=${byteRate} />
+      <${Chart} title="Records in" points=${history.recordsIn} isUnknown=${old} format=${rate => `${count(rate)}/s`} />
+      <${Chart} title="Bytes in" points=${history.bytesIn} isUnknown=${old} format=${byteRate} />
+      <${Chart} title="Bytes out" points=${history.bytesOut} isUnknown=${old} format=${byteRate} />
     </div>
-    <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} />${balance && html`<${Balance} ...${balance} />`}<//>
+    <${Section} title="Brokers"><${BrokerTable} brokers=${brokers} old=${old} />${balance && html`<${Balance} ...${balance} />`}<//>
     ${backups?.store && html`<${Section} title="Backups"><${Backups} ...${backups} time=${rest.time} /><//>`}
     ${links?.length > 0 && html`<${Section} title="Links"><${LinkTable} links=${links} /><//>`}
     ${moving > 0 && html`<${Moves} ...${rest} />`}`;

@@ -11,12 +11,16 @@ const EMPTY = { records: [], found: 0, scanned: 0, undecoded: 0, failures: [] };
 export const isSearch = query => !!(query.search || query.filter);
 
 /** The fields of the API that say which records are wanted. */
-const wanted = ({ search, regex, filter, committed, in: within }) => ({ search, regex, filter, committed, in: within, decode: true });
+const wanted = ({ search, regex, filter, committed, in: within, keyFormat = 'auto', valueFormat = 'auto' }) =>
+  ({ search, regex, filter, committed, in: within, keyFormat, valueFormat });
+
+/** The formats in which a listed record is shown. */
+export const formatsOf = ({ key, value }) => ({ keyFormat: key?.formatted?.format, valueFormat: value?.formatted?.format });
 
 /** The record with up to 2 MiB of its value, where the page has only the beginning. */
-export async function loadWhole(topic, record, query = {}) {
+export async function loadWhole(topic, record, query = formatsOf(record)) {
   const { partition, offset } = record;
-  const { records } = await call('POST', path`topics/${topic}/search`, { ...wanted(query), partition, from: offset, limit: 1 });
+  const { records } = await call('POST', path`topics/${topic}/search`, { ...wanted(query), partition, from: offset, limit: 1 }, { changes: false });
   if (records[0]?.offset !== offset) throw new Error(`offset ${offset} of partition ${partition} has been deleted meanwhile`);
   return records[0];
 }
@@ -44,7 +48,7 @@ export function useScan(topic, query) {
       const limit = live && now.high ? LIVE_STEP : size - now.found;
       let isIdle = true;
       try {
-        const step = await call('POST', path`topics/${topic}/search`, { ...fields, limit, cursor, direction: backward ? 'backward' : 'forward' }, { signal });
+        const step = await call('POST', path`topics/${topic}/search`, { ...fields, limit, cursor, direction: backward ? 'backward' : 'forward' }, { signal, changes: false });
         now = advanced(now, step, backward);
         now.secondsLeft = ((Date.now() - began) / 1000) * (now.left / Math.max(1, now.scanned));
         isIdle = !step.left || !step.scanned;

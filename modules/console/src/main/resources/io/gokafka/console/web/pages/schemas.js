@@ -7,6 +7,7 @@ import { Copy, Field, valuesOf } from '../forms.js';
 import { List, Table } from '../table.js';
 import { Badge, Loaded, Section, Title } from '../ui.js';
 import { Diff } from './diff.js';
+import { Register } from './register.js';
 
 /** Schemas change seldom, and each list passes the registry's leader. */
 const REFRESH_MILLIS = 15000;
@@ -29,16 +30,16 @@ export const SubjectList = list => html`
   ]} />`;
 
 export const Schemas = () => html`
-  <${Title} text="Schemas" />
+  <${Title} text="Schemas"><${Register} /><//>
   <${SubjectList} search="Find a subject" sorts=${{ name: 'Name', changed: 'Last change', versions: 'Versions' }} inAddress
-    empty="There is no schema to show yet. Serializers register schemas, and so does 'gokafka schemas register'." />`;
+    empty="There is no schema to show yet. Register one, or let a serializer do that." />`;
 
 export function Subject({ name }) {
   const at = path`schemas/${name}`;
   const query = useQuery();
   const state = useApi(at, { version: query.version ?? '' }, REFRESH_MILLIS);
   return html`
-    <${Title} text="Subject ${name}" />
+    <${Title} text="Subject ${name}">${state.data && html`<${Register} subject=${name} shown=${state.data} />`}<//>
     <${Loaded} state=${state}>${({ version, text, ...subject }) => html`
       <p class="quiet">${formatName(version.type)} · ${plural(subject.versions, 'version')} · compatibility ${level(subject.compatibility)} ${Mode(subject)}</p>
       <div class="beside">

@@ -35,7 +35,7 @@ function Edit({ at, setting }) {
   const save = async fields => {
     const change = { settings: { [name]: fields.value || null } };
     if (asked?.value !== fields.value) {
-      const preview = await call('POST', `${at}/preview`, change);
+      const preview = await call('POST', `${at}/preview`, change, { changes: false });
       if (preview.loss) return ask({ ...preview, value: fields.value });
     }
     await call('PATCH', at, change);

@@ -1,7 +1,7 @@
 // The list of topics, and one topic with its tabs.
-import { html } from '../lib.js';
+import { html, useState } from '../lib.js';
 import { call, path, useApi } from '../api.js';
-import { byteRate, bytes, count, pairs, plural, sentence, span } from '../format.js';
+import { atLeast, byteRate, bytes, count, pairs, plural, sentence, span } from '../format.js';
 import { Change, Field } from '../forms.js';
 import { List } from '../table.js';
 import { Badge, Links, Loaded, Title } from '../ui.js';
@@ -13,12 +13,14 @@ import { SubjectList } from './schemas.js';
 import { Settings } from './settings.js';
 import { Write } from './write.js';
 
-const SORTS = { name: 'Name', in: 'Records in', out: 'Bytes out', bytes: 'Size', records: 'Records', lag: 'Lag', partitions: 'Partitions' };
+const SORTS = { name: 'Name', in: 'Records in', out: 'Bytes out', bytes: 'Size', records: 'Offsets', lag: 'Lag', partitions: 'Partitions' };
 
 const Health = ({ withoutLeader, underReplicated, lowestFactor, replicationFactor }) => html`
   ${withoutLeader > 0 && html`<${Badge} kind="bad">${count(withoutLeader)} without a leader<//>`}
   ${underReplicated > 0 && html`<${Badge} kind="warn">${count(underReplicated)} missing a replica<//>`}
   ${lowestFactor > 0 && html`<${Badge} kind="warn">uneven: ${lowestFactor} to ${replicationFactor} replicas<//>`}`;
+
+const lacksGroups = topic => topic.partial || topic.partialGroups;
 
 export const Topics = () => html`
   <${Title} text="Topics"><${Create} /><//>
@@ -26,13 +28,13 @@ export const Topics = () => html`
     empty="There is no topic to show yet. Create one, or produce a record." columns=${[
     ['Topic', topic => html`<a href=${path`#/topics/${topic.name}`}>${topic.name}</a> ${topic.scheduleTarget && html`<${Badge} kind="plain">schedule topic<//>`} ${Health(topic)}`],
     ['Partitions', topic => count(topic.partitions), 'right'],
-    ['Records', topic => count(topic.records), 'right'],
-    ['Size', topic => bytes(topic.bytes), 'right'],
+    ['Offsets', topic => atLeast(topic.partial, topic.records), 'right'],
+    ['Size', topic => atLeast(topic.partial, topic.bytes, bytes), 'right'],
     ['Records in', topic => `${count(topic.rates.recordsIn)}/s`, 'right'],
     ['Bytes in', topic => byteRate(topic.rates.bytesIn), 'right'],
     ['Bytes out', topic => byteRate(topic.rates.bytesOut), 'right'],
-    ['Groups', topic => count(topic.groups), 'right'],
-    ['Largest lag', topic => count(topic.groups ? topic.lag : null), 'right'],
+    ['Groups', topic => atLeast(lacksGroups(topic), topic.groups), 'right'],
+    ['Largest lag', topic => atLeast(lacksGroups(topic), topic.groups ? topic.lag : null), 'right'],
   ]} />`;
 
 function Create() {
@@ -64,7 +66,7 @@ export function Topic({ name, tab: chosen }) {
     ['Settings', html`<${Settings} at=${at} />`],
   ].map(([title, content]) => [title.toLowerCase(), { title, content }]));
   return html`
-    <${Title} text="Topic ${name}">${state.data && html`<${Write} topic=${name} /><${Delete} at=${at} name=${name} />`}<//>
+    <${Title} text="Topic ${name}">${state.data && html`<${Write} topic=${name} /><${Empty} at=${at} name=${name} /><${Delete} at=${at} name=${name} />`}<//>
     <${Loaded} state=${state}>${topic => html`
       <p class="quiet">${summary(topic)}${Target(topic)} ${Health(topic)}</p>
       <${Links} label="Topic" current="#/${at}/${tab}" links=${[...tabs(topic)].map(([key, { title }]) => [title, `#/${at}/${key}`])} />
@@ -74,9 +76,10 @@ export function Topic({ name, tab: chosen }) {
 
 const Target = ({ scheduleTarget: name }) => name && html` · delivers to <a href=${path`#/topics/${name}`}>${name}</a>`;
 
+/** Offsets are not records: a transaction's marker takes one, and compaction leaves gaps. */
 const summary = topic => [
-  plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'), plural(topic.records, 'record'),
-  bytes(topic.bytes) + (topic.tiered ? ' on disk' : ''),
+  plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'),
+  ...(topic.partial ? ['size unknown'] : [plural(topic.records, 'offset'), bytes(topic.bytes) + (topic.tiered ? ' on disk' : '')]),
   `${byteRate(topic.rates.bytesIn)} in`, `${byteRate(topic.rates.bytesOut)} out`,
 ].map(fact => fact.replace(/ (?=[kMGTP]?B)/, '\u00a0')).join(' · ');
 
@@ -90,6 +93,27 @@ const Tiering = ({ from }) => html`
     ['Not uploaded', each => bytes(each.pendingBytes), 'right'],
     ['Upload lag', each => span(each.lagMillis / 1000), 'right'],
   ]} />`;
+
+/** The first submit counts the records, and the second one deletes only those. */
+function Empty({ at, name }) {
+  const [preview, setPreview] = useState();
+  const empty = async ({ typed }) => {
+    if (!preview) {
+      const counted = await call('GET', `${at}/empty`);
+      return counted.loss ? setPreview(counted) : `Topic ${name} has no records.`;
+    }
+    if (typed !== name) throw new Error(`that is not this topic; type ${name} to empty it`);
+    await call('POST', `${at}/empty`, { topicId: preview.topicId, ends: preview.ends }).finally(() => dispatchEvent(new Event('written')));
+    return `Emptied topic ${name}.`;
+  };
+  return html`
+    <${Change} label="Empty" title="Empty topic ${name}" submit=${preview ? 'Empty' : 'Count the records'} danger action=${empty} onClose=${() => setPreview()}>
+      <p>The topic, its settings and the offsets of its groups stay.</p>
+      ${preview && html`
+        <p class="notice warn" role="status">This permanently deletes ${preview.loss}. The markers of transactions count as records.</p>
+        <${Field} label="Type the topic's name" name="typed" required />`}
+    <//>`;
+}
 
 function Delete({ at, name }) {
   const remove = async ({ typed }) => {

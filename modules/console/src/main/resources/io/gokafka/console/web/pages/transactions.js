@@ -12,12 +12,9 @@ const State = ({ state, old }) => html`
 
 const age = ({ openMillis }) => span(openMillis == null ? null : openMillis / 1000);
 
-const Unanswered = ({ unanswered }) =>
-  unanswered.length > 0 && html`<p class="notice warn">No answer from ${unanswered.join(', ')}. Some producers may be missing here.</p>`;
-
 export const Transactions = () => html`
   <${Title} text="Transactions" />
-  <${List} label="Transactional producers" from="transactions" search="Find a transactional id" inAddress id=${row => row.id} above=${Unanswered}
+  <${List} label="Transactional producers" from="transactions" search="Find a transactional id" inAddress id=${row => row.id}
     empty="There is no transactional producer to show." columns=${[
     ['Transactional id', row => html`<a href=${path`#/transactions/${row.id}`}>${visible(row.id)}</a>`],
     ['Last transaction', State],

@@ -3,7 +3,7 @@ import { html, Session, useContext } from '../lib.js';
 import { call, path } from '../api.js';
 import { bytes, command, pairs } from '../format.js';
 import { Change, Check, CopyCommand, Field } from '../forms.js';
-import { editable, isBinary, isCut } from './content.js';
+import { editable, FORMATS, isBinary, isCut } from './content.js';
 import { whole } from './export.js';
 
 async function send(topic, record) {
@@ -17,9 +17,11 @@ export function Write({ topic }) {
   const write = ({ key, value, headers, tombstone, ...rest }) =>
     send(topic, { ...rest, key: key || null, value: tombstone ? null : value, headers: pairs(headers).map(([name, value]) => ({ name, value })) });
   const asCommand = ({ key, value, headers, partition, tombstone, valueSchemaId }) => {
-    if (tombstone || headers.includes(',')) throw new Error('the command takes neither a tombstone nor a comma in a header');
-    const schema = valueSchemaId && `id:${valueSchemaId}`;
-    return command(session, 'produce', { topic, 'value-schema': schema, partition, key, headers: pairs(headers).map(pair => pair.join('=')).join(',') }, '--', value);
+    if (headers.includes(',')) throw new Error('the command takes no comma in a header');
+    if (tombstone && !key) throw new Error('the command needs a key for a tombstone');
+    const flags = { topic, partition, key, headers: pairs(headers).map(pair => pair.join('=')).join(',') };
+    if (tombstone) return command(session, 'produce', { ...flags, tombstone: true });
+    return command(session, 'produce', { ...flags, 'value-schema': valueSchemaId && `id:${valueSchemaId}` }, '--', value);
   };
   return html`
     <${Change} label="Write a record" submit="Write" primary action=${write}>
@@ -38,12 +40,13 @@ const asItIs = (name, part) => (part?.base64 ? { [`${name}Base64`]: part.text } 
 /** What was not edited keeps its bytes. A text area changes the line ends. */
 function edited(name, part, typed) {
   if (typed === undefined || typed === (part ? editable(part).replace(/\r\n?/g, '\n') : '')) return asItIs(name, part);
-  return { [name]: typed, [`${name}SchemaId`]: part?.decoded?.schemaId, [`${name}Message`]: part?.decoded?.message };
+  return { [name]: typed, [`${name}Format`]: part?.formatted?.format, [`${name}SchemaId`]: part?.decoded?.schemaId, [`${name}Message`]: part?.decoded?.message };
 }
 
 function Editor({ label, name, part, rows }) {
   if (part && (isBinary(part) || isCut(part))) return html`<p>The ${name} (${bytes(part.size)}) is written as it is.</p>`;
-  const hint = part ? part.decoded && `JSON that schema ${part.decoded.schemaId} encodes.` : `Empty writes no ${name}, as in this record.`;
+  const hint = !part ? `Empty writes no ${name}, as in this record.`
+    : part.decoded ? `JSON that schema ${part.decoded.schemaId} encodes.` : part.formatted && `Written as ${FORMATS[part.formatted.format]}.`;
   return html`<${Field} label=${label} name=${name} rows=${rows} defaultValue=${part ? editable(part) : ''} hint=${hint} />`;
 }
 

@@ -11,7 +11,7 @@ import io.gokafka.api.request.DescribeUsage;
 public interface GroupUsage {
     /**
      * The groups that this broker coordinates: first those with members, then those with the latest commits. Waits for up to two seconds; the
-     * groups of a coordinator that has not answered by then are missing.
+     * groups of a coordinator that has not answered by then are missing, and the selection is partial.
      *
      * @param maxBytes about how much memory the figures of the listed groups may take
      */

@@ -10,6 +10,6 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface LinksReport {
-    /** Asks the leader of the metadata, and waits for about a second at most. Empty without an answer. */
+    /** Asks the leader of the metadata, and waits for about a second at most. Throws {@code RequestException} when there are links, and no answer. */
     List<LinkSummary> fetch() throws InterruptedException;
 }

@@ -18,8 +18,14 @@ public final class Shortlist<T> {
      *
      * @param items the most important item first
      * @param omitted how many further items there are
+     * @param isPartial whether some items were never offered, because their source has not answered
      */
-    public record Selection<T>(List<T> items, int omitted) {}
+    public record Selection<T>(List<T> items, int omitted, boolean isPartial) {
+        /** A selection from all items. */
+        public Selection(List<T> items, int omitted) {
+            this(items, omitted, false);
+        }
+    }
 
     private final long maxBytes;
     private final ToLongFunction<T> size;

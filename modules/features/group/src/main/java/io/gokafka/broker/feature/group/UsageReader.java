@@ -52,11 +52,12 @@ record UsageReader(StateOperations<GroupsState> operations, Descriptions descrip
                 maxBytes,
                 Candidate::bytes,
                 Comparator.comparingLong(Candidate::lastUse).reversed().thenComparing(Candidate::name));
-        return onEach(readers, (reader, state) -> reader.offer(state, best)).thenCompose(_ -> copy(best.selection()));
+        return onEach(readers, (reader, state) -> reader.offer(state, best))
+                .thenCompose(haveAnswered -> copy(best.selection(), !haveAnswered));
     }
 
     private static CompletableFuture<Shortlist.Selection<DescribeUsage.Group>> copy(
-            Shortlist.Selection<Candidate> chosen) {
+            Shortlist.Selection<Candidate> chosen, boolean isPartial) {
         Map<UsageReader, List<Candidate>> byReader = chosen.items().stream()
                 .collect(Collectors.groupingBy(Candidate::reader, LinkedHashMap::new, Collectors.toList()));
         Map<String, DescribeUsage.Group> copies = new ConcurrentHashMap<>();
@@ -69,13 +70,14 @@ record UsageReader(StateOperations<GroupsState> operations, Descriptions descrip
                             .flatMap(each -> Stream.ofNullable(copies.get(each.name())))
                             .toList();
                     return new Shortlist.Selection<>(
-                            groups, chosen.omitted() + chosen.items().size() - groups.size());
+                            groups, chosen.omitted() + chosen.items().size() - groups.size(), isPartial);
                 });
     }
 
-    private static CompletableFuture<Void> onEach(
+    /** Completes with whether each reader has run the step. */
+    private static CompletableFuture<Boolean> onEach(
             Collection<UsageReader> readers, BiConsumer<UsageReader, GroupsState> step) {
-        return CompletableFuture.allOf(readers.stream()
+        List<CompletableFuture<Boolean>> steps = readers.stream()
                 .filter(reader -> reader.operations.isLeaderReady())
                 .map(reader -> reader.operations
                         .readUnconfirmed(state -> {
@@ -84,7 +86,9 @@ record UsageReader(StateOperations<GroupsState> operations, Descriptions descrip
                         })
                         .exceptionally(_ -> false)
                         .completeOnTimeout(false, STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
-                .toArray(CompletableFuture<?>[]::new));
+                .toList();
+        return CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> steps.stream().filter(CompletableFuture::join).count() == readers.size());
     }
 
     private void offer(GroupsState state, Shortlist<Candidate> best) {

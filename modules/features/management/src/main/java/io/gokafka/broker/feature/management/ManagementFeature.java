@@ -170,7 +170,7 @@ public final class ManagementFeature implements BrokerFeature {
             router.addBlocking(DescribeUsage.class, (request, _) -> usage.describe(request));
             router.addBlocking(DescribeStatus.class, (_, client) -> {
                 Denials denials = new Denials(security.ports().rights(), client);
-                Survey survey = surveyor.fresh(STATUS_TIMEOUT);
+                Survey survey = surveyor.dated(STATUS_TIMEOUT);
                 return ClientConcerns.added(denials.status(survey), concerns.of(survey, denials));
             });
             router.addBlocking(FindHiddenReaders.class, new HiddenReaders(surveyor, security.authorizer())::find);

@@ -265,6 +265,11 @@ final class ShareCoordinator implements Coordinator {
         return operations.readUnconfirmed(this::all);
     }
 
+    /** False while this coordinator replays its log. */
+    boolean isLoaded() {
+        return operations.isLeaderReady();
+    }
+
     /** Copies of the states that have pending dead letters. They may be out of date. */
     CompletableFuture<List<ShareState>> peekDeadLetters() {
         return operations.readUnconfirmed(states -> states.all()

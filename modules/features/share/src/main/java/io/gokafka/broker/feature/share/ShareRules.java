@@ -161,7 +161,8 @@ final class ShareRules {
                                 .filter(each -> who.has(Right.group(Operation.DESCRIBE, each.group()))
                                         && who.sees(each.topic()))
                                 .toList(),
-                        who.has(Right.cluster(Operation.DESCRIBE)) ? result.omittedGroups() : 0));
+                        who.has(Right.cluster(Operation.DESCRIBE)) ? result.omittedGroups() : 0,
+                        result.lacksGroups()));
     }
 
     private static <K> Map<K, Failure> both(Map<K, Failure> refused, Map<K, Failure> failed) {

@@ -47,31 +47,38 @@ final class ShareUpkeep implements QueueUsage {
     @Override
     public DescribeQueues.Result queues(long maxBytes) throws InterruptedException {
         if (maxBytes <= 0) {
-            return new DescribeQueues.Result(meter.figures(states(ShareCoordinator::peekAll)));
+            List<ShareState> all = new ArrayList<>();
+            boolean isWhole = read(ShareCoordinator::peekAll, all::addAll);
+            return new DescribeQueues.Result(meter.figures(all), 0, !isWhole);
         }
         QueueRanking.Round round = ranking.begin(maxBytes);
-        read(ShareCoordinator::peekAll, round::offer);
+        boolean isWhole = read(ShareCoordinator::peekAll, round::offer);
         Shortlist.Selection<ShareState> chosen = round.finish();
-        return new DescribeQueues.Result(meter.figures(chosen.items()), chosen.omitted());
+        return new DescribeQueues.Result(meter.figures(chosen.items()), chosen.omitted(), !isWhole);
     }
 
     private List<ShareState> states(Function<ShareCoordinator, CompletableFuture<List<ShareState>>> peek)
             throws InterruptedException {
         List<ShareState> states = new ArrayList<>();
-        read(peek, states::addAll);
+        var _ = read(peek, states::addAll);
         return states;
     }
 
-    private void read(
+    /** Returns whether each coordinator has told all of its states. */
+    private boolean read(
             Function<ShareCoordinator, CompletableFuture<List<ShareState>>> peek, Consumer<List<ShareState>> reader)
             throws InterruptedException {
+        boolean isWhole = true;
         for (ShareCoordinator coordinator : coordinators.leading()) {
             try {
+                isWhole &= coordinator.isLoaded();
                 reader.accept(services.kernel().caller().await(peek.apply(coordinator), TIMEOUT));
             } catch (RequestException e) {
                 LOG.log(Level.DEBUG, "the states of some share groups cannot be read: {0}", e.getMessage());
+                isWhole = false;
             }
         }
+        return isWhole;
     }
 
     void look() throws InterruptedException {

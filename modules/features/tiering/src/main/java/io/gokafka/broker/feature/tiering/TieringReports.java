@@ -23,6 +23,7 @@ import io.gokafka.broker.topic.Tiering;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -85,9 +86,25 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
         answers.values().forEach(answer -> partitions.addAll(answer.partitions()));
         return new DescribeTiering.Result(
                 List.copyOf(partitions),
-                answers.values().stream()
-                        .flatMap(answer -> answer.attention().stream())
+                Stream.concat(
+                                answers.values().stream().flatMap(answer -> answer.attention().stream()),
+                                unanswered(request, partitions).stream())
                         .toList());
+    }
+
+    /** Only a partition's leader describes it, so a partition without a leader is in nobody's answer. */
+    private Optional<String> unanswered(DescribeTiering request, Collection<DescribeTiering.Partition> described) {
+        Map<String, Long> counts = described.stream()
+                .collect(Collectors.groupingBy(DescribeTiering.Partition::topic, Collectors.counting()));
+        long missing = cluster.image().topics().values().stream()
+                .filter(topic -> Tiering.isOnIn(topic.configs())
+                        && (request.topic().isEmpty() || request.topic().equals(topic.name())))
+                .mapToLong(topic -> topic.partitionCount() - counts.getOrDefault(topic.name(), 0L))
+                .sum();
+        return request.includesPartitions() && missing > 0
+                ? Optional.of(missing + (missing == 1 ? " tiered partition is" : " tiered partitions are")
+                        + " missing here, because no leader has answered.")
+                : Optional.empty();
     }
 
     /** The partitions that this broker leads, and this broker's problems. */

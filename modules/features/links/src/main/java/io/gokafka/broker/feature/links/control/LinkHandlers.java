@@ -159,16 +159,15 @@ record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderSurvey survey) {
 
     /** See {@link io.gokafka.broker.feature.contract.LinksReport}. */
     List<LinkSummary> report() throws InterruptedException {
-        Optional<BrokerId> leader = cluster.kernel().metadata().leader();
-        if (leader.isEmpty() || LinksImage.of(cluster.image()).links().isEmpty()) {
+        if (LinksImage.of(cluster.image()).links().isEmpty()) {
             return List.of();
         }
-        try {
-            return cluster.ask(leader.get(), new DescribeLinks(Optional.empty()), SURVEY_PATIENCE).links().stream()
-                    .map(DescribeLinks.Link::summary)
-                    .toList();
-        } catch (RequestException e) {
-            return List.of();
-        }
+        BrokerId leader = cluster.kernel()
+                .metadata()
+                .leader()
+                .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, "the cluster's metadata has no leader"));
+        return cluster.ask(leader, new DescribeLinks(Optional.empty()), SURVEY_PATIENCE).links().stream()
+                .map(DescribeLinks.Link::summary)
+                .toList();
     }
 }

@@ -49,8 +49,7 @@ final class Api {
                     ? unknown(here)
                     : run(route.get(), route.get().nameIn(segments), request, client);
         } catch (RequestException e) {
-            return HttpLogin.withChallenge(
-                    problem(HttpAnswer.statusOf(e.code()), e.code(), e.failure().message()), request);
+            return HttpLogin.withChallenge(refusal(e), request);
         }
     }
 
@@ -68,11 +67,15 @@ final class Api {
         boolean isHeavy = route.kind() == Route.Kind.SHOWS_RECORDS || body.length > LARGE_BODY;
         try (var _ = turn(isHeavy ? heavy : light, client)) {
             Fields fields = request.peer().compute(() -> Fields.of(request, body));
-            Object answer = route.action().answer(new Call(backend, client, request, name, fields));
+            Gaps gaps = new Gaps(backend);
+            Object answer = route.action().answer(new Call(backend, client, request, name, fields, gaps));
             if (route.kind() == Route.Kind.CHANGES) {
                 backend.surveyor().outdated();
             }
-            return request.peer().compute(() -> HttpAnswer.json(HttpAnswer.OK, Json.of(answer)));
+            return request.peer()
+                    .compute(() -> HttpAnswer.json(
+                            HttpAnswer.OK,
+                            Json.of(route.kind() == Route.Kind.CHANGES ? answer : gaps.addedTo(answer))));
         }
     }
 
@@ -81,6 +84,14 @@ final class Api {
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.OVERLOADED,
                         "the console of this broker is busy; try again, or use that of another broker"));
+    }
+
+    /** A broker that is cut off may not have heard of what was asked for. */
+    private HttpAnswer refusal(RequestException refused) {
+        int status = HttpAnswer.statusOf(refused.code());
+        Problem problem = new Problem(
+                refused.code().name(), Printable.message(refused.failure().message()));
+        return HttpAnswer.json(status, Json.of(status == 404 ? new Gaps(backend).addedTo(problem) : problem));
     }
 
     private static HttpAnswer unknown(List<Route> here) {

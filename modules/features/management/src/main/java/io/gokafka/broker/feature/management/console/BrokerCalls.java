@@ -19,6 +19,7 @@ import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.History;
 import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,8 @@ final class BrokerCalls {
             Optional<BackupStatus> backups,
             List<DescribeStatus.Broker> brokers,
             Map<String, List<History.Point>> history,
-            List<ClientConcerns.Concern> concerns) {}
+            List<ClientConcerns.Concern> concerns,
+            boolean partialGroups) {}
 
     private BrokerCalls() {}
 
@@ -51,6 +53,8 @@ final class BrokerCalls {
         List<ClientConcerns.Concern> concerns = call.backend().concerns().of(survey, call.denials());
         DescribeStatus.Result status =
                 call.compute(() -> ClientConcerns.added(call.denials().status(survey), concerns));
+        List<String> unread = SurveyGaps.readers(survey);
+        unread.forEach(call.gaps()::add);
         return new Overview(
                 survey.time(),
                 status.clusterId(),
@@ -65,7 +69,8 @@ final class BrokerCalls {
                 status.backups(),
                 status.brokers(),
                 call.backend().surveyor().history().rates(),
-                concerns);
+                concerns,
+                !unread.isEmpty());
     }
 
     static Object replicas(Call call) throws InterruptedException {
@@ -73,6 +78,7 @@ final class BrokerCalls {
         BrokerId broker = broker(call, call.name());
         Racks racks = new Racks(call.backend().cluster().brokers());
         Denials denials = call.denials();
+        call.gaps().add(call.compute(() -> SurveyGaps.partitions(survey, topic -> !denials.hidesTopic(topic))));
         return call.page(
                         survey.partitions()
                                 .filter(each ->

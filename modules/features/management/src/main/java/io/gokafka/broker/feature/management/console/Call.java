@@ -13,6 +13,7 @@ import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.search.AnyCase;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  *
  * @param name the topic, group, broker or user in its path
  */
-record Call(Backend backend, RequestContext client, HttpRequest request, String name, Fields fields)
+record Call(Backend backend, RequestContext client, HttpRequest request, String name, Fields fields, Gaps gaps)
         implements ClusterAccess {
     /** The answer to a change that has nothing more to tell. */
     static final Map<String, Object> DONE = Map.of();
@@ -94,7 +96,16 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
 
     /** The figures of everything, regardless of the user's rights. */
     Survey survey() throws InterruptedException {
-        return backend.surveyor().fresh(FOR_SURVEY);
+        Survey survey = backend.surveyor().fresh(FOR_SURVEY);
+        gaps.add(SurveyGaps.age(survey, backend.clock().millis()));
+        return survey;
+    }
+
+    /** The same for an answer with the figures of some topics. The answer names their partitions whose figures are missing. */
+    Survey survey(Predicate<String> isShown) throws InterruptedException {
+        Survey survey = survey();
+        gaps.add(compute(() -> SurveyGaps.partitions(survey, topic -> isShown.test(topic) && seesTopic(topic))));
+        return survey;
     }
 
     /** A topic as it is now, if it exists and the client may see it. */

@@ -12,6 +12,8 @@ import io.gokafka.api.request.RedriveProgress;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +30,8 @@ import java.util.stream.Collectors;
  * letter is sent by both. For one use.
  */
 final class ChosenRedrive {
+    private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(4);
+
     /** The place of a record. */
     record Place(TopicPartition partition, long offset) {}
 
@@ -193,11 +197,16 @@ final class ChosenRedrive {
                 .contains("compact")) {
             return Optional.of("topic " + name + " is compacted, so the records would replace newer values");
         }
-        return call.survey()
-                .readersOf(name)
+        Survey survey = call.backend().surveyor().fresh(SURVEY_TIMEOUT);
+        return survey.readersOf(name)
                 .filter(group -> !group.equals(call.name()))
                 .findFirst()
                 .map(group -> (call.seesGroup(group) ? "group " + group : "another group") + " also reads topic " + name
-                        + ", and would get the records a second time");
+                        + ", and would get the records a second time")
+                .or(() -> SurveyGaps.readers(survey).isEmpty()
+                                && SurveyGaps.age(survey, call.backend().clock().millis())
+                                        .isEmpty()
+                        ? Optional.empty()
+                        : Optional.of("not all coordinators have told whether other groups read topic " + name));
     }
 }

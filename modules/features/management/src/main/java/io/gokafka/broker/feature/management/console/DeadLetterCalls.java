@@ -48,9 +48,10 @@ final class DeadLetterCalls {
 
     /** The newest letters first. */
     static Object list(Call call) {
-        var _ = call.fields().only("cursor", "decode");
+        var _ = call.fields().only("cursor", "decode", "keyFormat", "valueFormat");
         Metadata.Topic topic = topic(call);
-        Call ofTopic = new Call(call.backend(), call.client(), call.request(), topic.name(), call.fields());
+        Call ofTopic =
+                new Call(call.backend(), call.client(), call.request(), topic.name(), call.fields(), call.gaps());
         ScanQuery query = new ScanQuery(
                 new RecordSearch("", false, RecordSearch.Part.ALL, ""),
                 PAGE,
@@ -104,7 +105,8 @@ final class DeadLetterCalls {
                         view.key(),
                         view.value(),
                         view.headers().subList(FACTS.size(), view.headers().size()),
-                        view.headerCount() - FACTS.size()));
+                        view.headerCount() - FACTS.size(),
+                        view.transaction()));
     }
 
     /** Sends chosen letters back. */

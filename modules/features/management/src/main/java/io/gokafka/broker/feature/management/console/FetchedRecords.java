@@ -38,6 +38,7 @@ final class FetchedRecords implements AutoCloseable {
     private final long before;
     private long lowest;
     private long reached;
+    private boolean isTransactional;
     private Iterator<RawRecord> records = Collections.emptyIterator();
 
     /**
@@ -47,14 +48,19 @@ final class FetchedRecords implements AutoCloseable {
      * @param cursor forward, the records from this offset on are wanted; backward, those before it
      */
     static FetchedRecords of(Fetch.PartitionResult read, long from, long cursor, boolean isBackward) {
-        LoadedBatches loaded = LoadedBatches.of(
-                read.records(), READS.reserve((long) COPIES * read.records().size()));
+        LoadedBatches loaded = load(read);
         try {
             return new FetchedRecords(read, loaded, from, cursor, isBackward);
         } catch (RuntimeException e) {
             loaded.close();
             throw e;
         }
+    }
+
+    /** The batches of an answer, within the console's budget. Waits for memory. */
+    static LoadedBatches load(Fetch.PartitionResult read) {
+        return LoadedBatches.of(
+                read.records(), READS.reserve((long) COPIES * read.records().size()));
     }
 
     private FetchedRecords(
@@ -89,8 +95,14 @@ final class FetchedRecords implements AutoCloseable {
         return isBackward ? Math.min(lowest, before) : reached;
     }
 
+    /** Whether the last record of {@link #next} belongs to a transaction. */
+    boolean isTransactional() {
+        return isTransactional;
+    }
+
     /** Null after the last record. */
-    @Nullable Record next() {
+    @Nullable
+    Record next() {
         while (true) {
             while (records.hasNext()) {
                 RawRecord raw = records.next();
@@ -101,9 +113,11 @@ final class FetchedRecords implements AutoCloseable {
             if (batches.isEmpty()) {
                 return null;
             }
+            RecordBatch batch = isBackward ? batches.removeLast() : batches.removeFirst();
+            isTransactional = batch.isTransactional();
             records = isBackward
-                    ? reversed(batches.removeLast())
-                    : RawRecords.of(batches.removeFirst(), MAX_UNPACKED_BYTES).iterator();
+                    ? reversed(batch)
+                    : RawRecords.of(batch, MAX_UNPACKED_BYTES).iterator();
         }
     }
 

@@ -4,6 +4,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.JsonBody;
+import io.gokafka.broker.search.DataFormat;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +64,14 @@ record Fields(Map<?, ?> values) {
         return word;
     }
 
+    Optional<DataFormat> format(String name) {
+        try {
+            return text(name).map(DataFormat::named);
+        } catch (IllegalArgumentException e) {
+            throw invalid("'" + name + "': " + e.getMessage());
+        }
+    }
+
     Optional<Integer> integer(String name, int least, int most) {
         return text(name).map(_ -> (int) number(name, least, most));
     }
@@ -88,9 +97,14 @@ record Fields(Map<?, ?> values) {
         return list(name).stream().map(item -> asObject(name, item)).toList();
     }
 
+    /** An absent object has no fields. */
+    Fields object(String name) {
+        return values.get(name) == null ? new Fields(Map.of()) : asObject(name, values.get(name));
+    }
+
     /** The fields of an object; null stands as empty. */
     Map<String, Optional<String>> texts(String name) {
-        Fields object = values.get(name) == null ? new Fields(Map.of()) : asObject(name, values.get(name));
+        Fields object = object(name);
         return object.values.keySet().stream()
                 .map(String::valueOf)
                 .collect(Collectors.toMap(key -> key, object::exact));

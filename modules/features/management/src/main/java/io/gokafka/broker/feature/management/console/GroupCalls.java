@@ -13,6 +13,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.management.survey.GroupLag;
 import io.gokafka.broker.feature.management.survey.History;
 import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 final class GroupCalls {
     private static final int NAMED_TOPICS = 5;
 
-    /** {@code topics} names the first few of {@code topicCount}. {@code growing} is about the lag over all topics. */
+    /** {@code topics} names the first few of {@code topicCount}. {@code growing} is about the lag over all topics. A {@code partial} lag lacks a partition. */
     private record Row(
             String name,
             GroupState state,
@@ -33,7 +34,8 @@ final class GroupCalls {
             List<String> topics,
             int topicCount,
             long lag,
-            boolean growing) {}
+            boolean growing,
+            boolean partial) {}
 
     private record View(
             String name,
@@ -51,7 +53,8 @@ final class GroupCalls {
     static Object list(Call call) throws InterruptedException {
         Optional<String> only = call.fields().text("topic");
         Set<String> growing = Set.copyOf(call.backend().surveyor().history().growing());
-        Survey survey = call.survey();
+        Survey survey = call.survey(topic -> only.map(topic::equals).orElse(!TopicNames.isInternal(topic)));
+        call.gaps().add(SurveyGaps.groups(survey));
         Stream<Row> rows = survey.groups().values().stream()
                 .filter(group -> call.seesGroup(group.name()))
                 .map(group -> row(
@@ -75,7 +78,8 @@ final class GroupCalls {
                 lags.keySet().stream().limit(NAMED_TOPICS).toList(),
                 lags.size(),
                 lags.values().stream().mapToLong(Long::longValue).sum(),
-                isGrowing);
+                isGrowing,
+                group.isPartial());
     }
 
     /** The history is over all its topics, so it is only for who sees them all. */

@@ -15,6 +15,7 @@ import io.gokafka.broker.admin.GroupPositions;
 import io.gokafka.broker.admin.GroupReset;
 import io.gokafka.broker.feature.management.survey.GroupLag;
 import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ final class OffsetCalls {
                                         .orElse(true))
                         .sorted(order(call).thenComparing(Comparator.naturalOrder())),
                 TopicPartition::topic);
-        return page.with(ClusterAccess.each(page.items(), where -> {
+        List<Row> rows = ClusterAccess.each(page.items(), where -> {
             long offset = committed.getOrDefault(where, GroupPositions.NO_COMMIT);
             Optional<Long> end = find(call, where, Positions.END);
             Optional<Long> next = end.flatMap(last -> offset >= last
@@ -74,7 +75,12 @@ final class OffsetCalls {
                     next.flatMap(first -> end.map(last -> ConsumerLag.of(offset, first, last))),
                     Optional.ofNullable(readers.get(where)),
                     next.or(() -> shown));
-        }));
+        });
+        call.gaps()
+                .add(SurveyGaps.unanswered(rows.stream()
+                        .filter(row -> row.lag().isEmpty() && call.seesTopic(row.topic()))
+                        .map(row -> new TopicPartition(row.topic(), row.partition()))));
+        return page.with(rows);
     }
 
     /** The order by lag is that of the last survey, because only the partitions of one page are asked for their ends. */
@@ -91,8 +97,12 @@ final class OffsetCalls {
         Survey survey = call.survey();
         GroupLag surveyed = survey.groups().get(call.name());
         if (surveyed != null) {
+            if (surveyed.isPartial()) {
+                call.gaps().add("The group's total lag is unknown, because some partitions have not answered.");
+            }
             return surveyed.positions();
         }
+        call.gaps().add(SurveyGaps.groups(survey));
         return survey.omittedGroups().total() == 0
                 ? List.of()
                 : GroupLag.positionsOf(GroupPositions.of(call, GroupCalls.group(call)), survey.topics());

@@ -163,7 +163,7 @@ final class PartitionScan {
             if (shown.isPresent() && !decoder.isLoaded(shown.get())) {
                 return Optional.of(record);
             }
-            shown.ifPresent(this::search);
+            shown.ifPresent(each -> search(each, records.isTransactional()));
             offset = query.isBackward() ? record.offset() : record.offset() + 1;
             if (found.size() == query.limit() || (System.nanoTime() - until > 0 && isLate())) {
                 return Optional.empty();
@@ -173,11 +173,13 @@ final class PartitionScan {
         return Optional.empty();
     }
 
-    private void search(Record record) {
+    private void search(Record record, boolean isTransactional) {
         RecordDecoder.Content key = decoder.key(record);
         RecordDecoder.Content value = decoder.value(record);
         if (query.search().test(key::text, value::text, record.headers())) {
-            found.add(RecordView.of(partition, record, key, value, query.search(), ANSWER_BYTES / query.limit()));
+            RecordView view =
+                    RecordView.of(partition, record, key, value, query.search(), ANSWER_BYTES / query.limit());
+            found.add(isTransactional ? view.marked(TransactionMarks.Mark.readWith(query.isolation())) : view);
         }
     }
 

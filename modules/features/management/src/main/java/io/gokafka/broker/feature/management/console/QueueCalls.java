@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeShareOffsets;
@@ -12,6 +13,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,8 @@ final class QueueCalls {
         List<QueueFigures> visible = survey.queues().partitions().stream()
                 .filter(each -> call.seesGroup(each.group()) && call.seesTopic(each.topic()))
                 .toList();
+        call.gaps().add(SurveyGaps.queues(survey));
+        noteUnknown(call, visible);
         Stream<QueueSummary> rows = QueueSummary.byGroup(visible, survey.time()).stream()
                 .sorted(call.<QueueSummary>order(Map.of(
                         "waiting", row -> (double) row.waiting().orElse(0),
@@ -81,7 +85,17 @@ final class QueueCalls {
     }
 
     static List<QueueFigures> figures(Call call) {
-        return call.ask(new DescribeShareOffsets(call.name(), Optional.empty())).partitions();
+        List<QueueFigures> figures = call.ask(new DescribeShareOffsets(call.name(), Optional.empty()))
+                .partitions();
+        noteUnknown(call, figures);
+        return figures;
+    }
+
+    private static void noteUnknown(Call call, List<QueueFigures> figures) {
+        call.gaps()
+                .add(SurveyGaps.unanswered(figures.stream()
+                        .filter(each -> each.waiting() < 0)
+                        .map(each -> new TopicPartition(each.topic(), each.partition()))));
     }
 
     private static QueueSummary sums(Call call, List<QueueFigures> partitions) {

@@ -15,6 +15,7 @@ import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.WireFormat;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.search.DataFormat;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
@@ -41,7 +42,9 @@ final class RecordCalls {
                         "filter",
                         "direction",
                         "decode",
-                        "partial");
+                        "partial",
+                        "keyFormat",
+                        "valueFormat");
         call.needs(Right.topic(Operation.READ, call.name()));
         ScanQuery query = call.compute(() -> ScanQuery.of(fields));
         return new Scan(call, query, Cursor.open(call, call.topic(call.name()), query)).run();
@@ -60,7 +63,9 @@ final class RecordCalls {
                         "keySchemaId",
                         "valueSchemaId",
                         "keyMessage",
-                        "valueMessage");
+                        "valueMessage",
+                        "keyFormat",
+                        "valueFormat");
         if (!fields.values().containsKey("value")
                 && fields.exact("value" + BASE64).isEmpty()) {
             throw Fields.invalid("'value' is missing; for a tombstone it is null");
@@ -113,6 +118,14 @@ final class RecordCalls {
     private static Optional<byte[]> encoded(Call call, String name) {
         Fields fields = call.fields();
         Optional<Integer> id = schemaId(fields, name);
+        Optional<DataFormat> format = fields.format(name + "Format");
+        if (format.isPresent()) {
+            if (id.isPresent() || fields.exact(name + BASE64).isPresent()) {
+                throw Fields.invalid(
+                        "a " + name + " with a format has neither a schema id nor Base64; send only one of the three");
+            }
+            return call.compute(() -> formatted(fields, name, format.get()));
+        }
         if (id.isEmpty()) {
             return call.compute(() -> bytes(fields, name));
         }
@@ -126,6 +139,14 @@ final class RecordCalls {
                             .encode(fields.required(name), fields.text(name + "Message")))));
         } catch (SchemaException e) {
             throw Fields.invalid("the " + name + " does not fit schema " + id.get() + ": " + e.getMessage());
+        }
+    }
+
+    private static Optional<byte[]> formatted(Fields fields, String name, DataFormat format) {
+        try {
+            return fields.exact(name).map(format::encode);
+        } catch (IllegalArgumentException e) {
+            throw Fields.invalid("the " + name + " cannot be written: " + e.getMessage());
         }
     }
 

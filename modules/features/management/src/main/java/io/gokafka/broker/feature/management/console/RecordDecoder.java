@@ -9,6 +9,7 @@ import io.gokafka.api.schema.FramedBytes;
 import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaKey;
+import io.gokafka.broker.search.DataFormat;
 import io.gokafka.broker.search.RecordSearch;
 import io.gokafka.broker.text.Printable;
 import java.util.Comparator;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes keys and values by their schemas, for one call. Only {@link #load} waits; the other methods are CPU work. For one thread at a
+ * Decodes keys and values in the formats that one call has chosen. Only {@link #load} waits; the other methods are CPU work. For one thread at a
  * time.
  */
 final class RecordDecoder {
@@ -43,22 +44,26 @@ final class RecordDecoder {
     private sealed interface Lookup {
         record Found(int id, ParsedSchema schema, Optional<SchemaVersion> version) implements Lookup {}
 
-        record Failed(String reason) implements Lookup {}
+        /** {@code isUnanswered}: the registry could not say whether it has the schema. */
+        record Failed(String reason, boolean isUnanswered) implements Lookup {}
     }
 
     private final Call call;
-    private final boolean isOn;
+    private final Optional<DataFormat> keys;
+    private final Optional<DataFormat> values;
     private final Map<SchemaKey, Lookup> loaded = new HashMap<>();
     private long undecoded;
 
-    /** A decoder that is not on leaves all bytes as they are. */
-    RecordDecoder(Call call, boolean isOn) {
+    /** Without a format and without {@code decode}, the bytes stay as they are. */
+    RecordDecoder(Call call) {
         this.call = call;
-        this.isOn = isOn;
+        Optional<DataFormat> usual = call.fields().flag("decode") ? Optional.of(DataFormat.SCHEMA) : Optional.empty();
+        keys = call.fields().format("keyFormat").or(() -> usual);
+        values = call.fields().format("valueFormat").or(() -> usual);
     }
 
     boolean isLoaded(Record record) {
-        return !isOn || (isLoaded(FramedBytes.ofKey(record)) && isLoaded(FramedBytes.ofValue(record)));
+        return isLoaded(framedKey(record)) && isLoaded(framedValue(record));
     }
 
     /** Gets the schemas of a record from the registry, with the user's rights. */
@@ -66,7 +71,7 @@ final class RecordDecoder {
         if (loaded.size() >= MOST_LOADED) {
             loaded.clear();
         }
-        for (Optional<FramedBytes> part : List.of(FramedBytes.ofKey(record), FramedBytes.ofValue(record))) {
+        for (Optional<FramedBytes> part : List.of(framedKey(record), framedValue(record))) {
             if (!isLoaded(part)) {
                 SchemaKey key = part.orElseThrow().schema();
                 loaded.put(key, lookUp(key, cpu));
@@ -76,17 +81,25 @@ final class RecordDecoder {
 
     /** The key of a record that {@linkplain #isLoaded is loaded}. */
     Content key(Record record) {
-        return new Content(record.key(), isOn ? FramedBytes.ofKey(record) : Optional.empty());
+        return new Content(record.key(), keys, framedKey(record));
     }
 
     /** The value of a record that {@linkplain #isLoaded is loaded}. */
     Content value(Record record) {
-        return new Content(record.value(), isOn ? FramedBytes.ofValue(record) : Optional.empty());
+        return new Content(record.value(), values, framedValue(record));
     }
 
-    /** How many keys and values could not be decoded, although they name a schema. */
+    /** How many keys and values do not fit their format, or name a schema that does not decode them. */
     long undecoded() {
         return undecoded;
+    }
+
+    private Optional<FramedBytes> framedKey(Record record) {
+        return keys.filter(DataFormat::usesSchemas).flatMap(_ -> FramedBytes.ofKey(record));
+    }
+
+    private Optional<FramedBytes> framedValue(Record record) {
+        return values.filter(DataFormat::usesSchemas).flatMap(_ -> FramedBytes.ofValue(record));
     }
 
     private boolean isLoaded(Optional<FramedBytes> part) {
@@ -103,7 +116,8 @@ final class RecordDecoder {
                             ? (key.guid().isPresent() ? "a header names" : "the bytes begin with") + " schema " + key
                                     + ", but the registry has no such schema"
                             : "schema " + key.guid().map(UUID::toString).orElse(Integer.toString(key.id()))
-                                    + " cannot be read: " + e.failure().message());
+                                    + " cannot be read: " + e.failure().message(),
+                    e.code().isRetriable());
         }
         int id = found.id();
         try {
@@ -114,7 +128,7 @@ final class RecordDecoder {
                             .min(Comparator.comparing(
                                     version -> !version.subject().startsWith(call.name() + "-"))));
         } catch (SchemaException e) {
-            return new Lookup.Failed("schema " + id + " cannot be used: " + e.getMessage());
+            return new Lookup.Failed("schema " + id + " cannot be used: " + e.getMessage(), false);
         }
     }
 
@@ -122,12 +136,15 @@ final class RecordDecoder {
     final class Content {
         private final byte @Nullable [] bytes;
         private final Optional<FramedBytes> framed;
+        private final Optional<DataFormat> format;
         private boolean isTried;
+        private Optional<DataFormat.Formatted> formatted = Optional.empty();
         private @Nullable Decoded decoded;
         private @Nullable String problem;
         private @Nullable String text;
 
-        private Content(byte @Nullable [] bytes, Optional<FramedBytes> framed) {
+        private Content(byte @Nullable [] bytes, Optional<DataFormat> format, Optional<FramedBytes> framed) {
+            this.format = format;
             this.framed = framed;
             this.bytes = bytes;
         }
@@ -137,12 +154,15 @@ final class RecordDecoder {
         }
 
         /** What a search looks at. */
-        @Nullable String text() {
+        @Nullable
+        String text() {
             if (text == null) {
                 decode();
-                text = decoded == null
-                        ? RecordSearch.text(bytes)
-                        : decoded.content().json();
+                if (decoded != null) {
+                    text = decoded.content().json();
+                } else {
+                    text = formatted.isPresent() ? formatted.get().text() : RecordSearch.text(bytes);
+                }
             }
             return text;
         }
@@ -152,32 +172,61 @@ final class RecordDecoder {
             return Optional.ofNullable(decoded);
         }
 
-        /** Why bytes that name a schema are not decoded. */
+        Optional<DataFormat.Formatted> formatted() {
+            decode();
+            return formatted;
+        }
+
+        /** Why the bytes are not decoded. */
         Optional<String> problem() {
             decode();
             return Optional.ofNullable(problem).map(Printable::message);
         }
 
         private void decode() {
-            if (isTried || framed.isEmpty()) {
+            if (isTried || bytes == null || format.isEmpty()) {
                 return;
             }
             isTried = true;
-            switch (Objects.requireNonNull(loaded.get(framed.get().schema()))) {
-                case Lookup.Failed(String reason) -> problem = reason;
+            if (format.get().usesSchemas()) {
+                framed.ifPresent(this::bySchema);
+                if (format.get() == DataFormat.AUTO && decoded == null) {
+                    guess(bytes);
+                }
+            } else {
+                try {
+                    formatted = Optional.of(format.get().decode(bytes));
+                } catch (IllegalArgumentException e) {
+                    problem = e.getMessage();
+                }
+            }
+            undecoded += problem == null ? 0 : 1;
+        }
+
+        /** A long of 2^24 or more begins as a schema id does. Only the registry's answer tells the two apart. */
+        private void guess(byte[] all) {
+            if (framed.isPresent()
+                    && loaded.get(framed.get().schema()) instanceof Lookup.Failed failed
+                    && failed.isUnanswered()) {
+                return;
+            }
+            formatted = DataFormat.guess(all);
+            if (formatted.isPresent()) {
+                problem = null;
+            }
+        }
+
+        private void bySchema(FramedBytes named) {
+            switch (Objects.requireNonNull(loaded.get(named.schema()))) {
+                case Lookup.Failed failed -> problem = failed.reason();
                 case Lookup.Found(int id, ParsedSchema schema, Optional<SchemaVersion> version) -> {
                     try {
-                        decoded = new Decoded(
-                                id,
-                                schema.format(),
-                                version,
-                                schema.decode(framed.get().payload()));
+                        decoded = new Decoded(id, schema.format(), version, schema.decode(named.payload()));
                     } catch (SchemaException e) {
                         problem = "the bytes do not fit schema " + id + ": " + e.getMessage();
                     }
                 }
             }
-            undecoded += problem == null ? 0 : 1;
         }
     }
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.broker.search.DataFormat;
 import io.gokafka.broker.search.RecordSearch;
 import io.gokafka.broker.search.RecordSearch.Part;
 import io.gokafka.broker.search.TextSearch;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A record in the API. A key or value of null is null there, too. */
+/** A record in the API. A key or value of null is null there, too. {@code transaction} is absent outside of a transaction. */
 record RecordView(
         int partition,
         long offset,
@@ -25,7 +26,8 @@ record RecordView(
         Optional<Bytes> key,
         Optional<Bytes> value,
         List<Named> headers,
-        int headerCount) {
+        int headerCount,
+        Optional<TransactionMarks.Mark> transaction) {
     private static final int MOST_HEADERS = 100;
 
     /**
@@ -33,8 +35,8 @@ record RecordView(
      *
      * @param size of all of them
      * @param cut whether only their beginning is here
-     * @param problem why bytes that begin with a schema id are not decoded
-     * @param hits what the search has found: characters of the decoded JSON, or else of the text, or else bytes
+     * @param problem why the bytes are not decoded
+     * @param hits what the search has found: characters of the decoded or formatted form, or else of the text, or else bytes
      * @param fields the JSON values that meet a condition of the filter
      */
     record Bytes(
@@ -45,7 +47,20 @@ record RecordView(
             Optional<Decoded> decoded,
             Optional<String> problem,
             List<TextSearch.Hit> hits,
-            List<String> fields) {}
+            List<String> fields,
+            Optional<Formatted> formatted) {}
+
+    /** The bytes in a format without a schema. A {@code literal} text stands in JSON without quotes. */
+    record Formatted(DataFormat format, String text, boolean cut, boolean literal) {
+        static Formatted of(DataFormat.Formatted whole, int room) {
+            String text = whole.text();
+            return new Formatted(
+                    whole.format(),
+                    text.substring(0, Math.min(room, text.length())),
+                    text.length() > room,
+                    whole.isLiteral());
+        }
+    }
 
     /** The decoded form. The JSON is in a string, so that large numbers stay exact in every client. */
     record Decoded(
@@ -75,8 +90,12 @@ record RecordView(
         }
 
         Bytes with(
-                Optional<Decoded> decoded, Optional<String> problem, List<TextSearch.Hit> hits, List<String> fields) {
-            return new Bytes(text, base64, size, cut, decoded, problem, hits, fields);
+                Optional<Decoded> decoded,
+                Optional<Formatted> formatted,
+                Optional<String> problem,
+                List<TextSearch.Hit> hits,
+                List<String> fields) {
+            return new Bytes(text, base64, size, cut, decoded, problem, hits, fields, formatted);
         }
     }
 
@@ -97,7 +116,12 @@ record RecordView(
                 bytes(key, Part.KEY, search, room / 2),
                 bytes(value, Part.VALUE, search, room),
                 shown.stream().map(header -> header(header, search, each)).toList(),
-                record.headers().size());
+                record.headers().size(),
+                Optional.empty());
+    }
+
+    RecordView marked(TransactionMarks.Mark mark) {
+        return new RecordView(partition, offset, timestamp, key, value, headers, headerCount, Optional.of(mark));
     }
 
     private static Named header(Header header, RecordSearch search, int room) {
@@ -108,6 +132,7 @@ record RecordView(
                 Optional.ofNullable(header.value())
                         .map(all -> Shown.of(all, room))
                         .map(shown -> shown.with(
+                                Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
                                 search.hits(Part.HEADERS, shown.searched()),
@@ -123,10 +148,16 @@ record RecordView(
         }
         Shown shown = Shown.of(all, room);
         Optional<Decoded> decoded = content.decoded().map(whole -> decoded(whole, room));
+        Optional<Formatted> formatted = content.formatted().map(whole -> Formatted.of(whole, room));
         return Optional.of(shown.with(
                 decoded,
+                formatted,
                 content.problem(),
-                search.hits(part, decoded.map(Decoded::json).orElse(shown.searched())),
+                search.hits(
+                        part,
+                        decoded.map(Decoded::json)
+                                .or(() -> formatted.map(Formatted::text))
+                                .orElse(shown.searched())),
                 search.findsAll() ? List.of() : search.fields(part, Objects.requireNonNull(content.text()))));
     }
 

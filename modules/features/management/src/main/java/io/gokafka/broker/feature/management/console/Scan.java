@@ -26,7 +26,7 @@ final class Scan {
      * @param left offsets from the cursor to the present end, or backward to the start
      * @param began the cursor before this step; from there, the other direction has the records that this step has not passed
      * @param behind offsets in the other direction from {@code began}
-     * @param undecoded keys and values that begin with a schema id, and were searched or shown as bytes
+     * @param undecoded keys and values that could not be decoded, and were searched or shown as bytes
      */
     record Result(
             List<RecordView> records,
@@ -52,7 +52,7 @@ final class Scan {
         this.query = query;
         this.cursor = cursor;
         Fields fields = call.fields();
-        decoder = new RecordDecoder(call, fields.flag("decode"));
+        decoder = new RecordDecoder(call);
         keepsNewest = !query.isBackward()
                 && fields.text("cursor").isEmpty()
                 && fields.text("from").orElse("").strip().equals(Cursor.NEWEST);
@@ -81,7 +81,7 @@ final class Scan {
             scan.found().clear(); // the records of all partitions together would be too many to hold
         }
         return new Result(
-                kept,
+                TransactionMarks.resolve(call, kept),
                 cursor.toString(),
                 Math.abs(cursor.sum() - before),
                 left(scans),

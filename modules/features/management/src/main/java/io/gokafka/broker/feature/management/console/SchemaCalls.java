@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The subjects and versions of the schema registry. The registry's REST API and {@code gokafka schemas} change them. */
+/** The subjects and versions of the schema registry. {@link SchemaChanges} registers schemas. */
 final class SchemaCalls {
     private static final List<String> ROLES = List.of("key", "value");
 

@@ -13,10 +13,12 @@ import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.feature.management.console.SettingCalls.Setting;
 import io.gokafka.broker.feature.management.survey.GroupLag;
 import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.feature.management.survey.Survey;
+import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import io.gokafka.broker.feature.management.survey.TopicFigures;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.topic.Tiering;
@@ -28,6 +30,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Topics. Which ones there are is of now; their figures are those of the last survey. */
@@ -35,7 +38,10 @@ final class TopicCalls {
     private static final Set<String> COMMON_SETTINGS =
             Set.of("cleanup.policy", "max.message.bytes", "min.insync.replicas", "retention.bytes", "retention.ms");
 
-    /** {@code bytes} are those on the disk of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ. */
+    /**
+     * {@code bytes} are those on the disk of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ.
+     * {@code partial} says that the sums lack a partition, and {@code partialGroups} that groups may be missing.
+     */
     private record Row(
             String name,
             int partitions,
@@ -49,7 +55,9 @@ final class TopicCalls {
             long groups,
             long lag,
             boolean tiered,
-            Optional<String> scheduleTarget) {}
+            Optional<String> scheduleTarget,
+            boolean partial,
+            boolean partialGroups) {}
 
     private TopicCalls() {}
 
@@ -57,6 +65,7 @@ final class TopicCalls {
         boolean internal = call.fields().flag("internal");
         Stream<Row> rows = rows(
                 call,
+                call.survey(topic -> internal || !TopicNames.isInternal(topic)),
                 call.backend().image().get().topics().values().stream()
                         .filter(topic ->
                                 (internal || !TopicNames.isInternal(topic.name())) && call.seesTopic(topic.name())));
@@ -79,19 +88,23 @@ final class TopicCalls {
 
     static Object describe(Call call) throws InterruptedException {
         String name = call.topic(call.name()).name();
-        return rows(call, call.backend().image().get().topic(name).stream())
+        return rows(call, call.survey(name::equals), call.backend().image().get().topic(name).stream())
                 .findFirst()
                 .orElseThrow(
                         () -> new RequestException(ErrorCode.UNKNOWN_TOPIC, "topic '" + name + "' was just deleted"));
     }
 
-    private static Stream<Row> rows(Call call, Stream<ClusterImage.Topic> topics) throws InterruptedException {
-        Survey survey = call.survey();
+    private static Stream<Row> rows(Call call, Survey survey, Stream<ClusterImage.Topic> topics) {
+        Optional<String> missingGroups = SurveyGaps.groups(survey);
+        call.gaps().add(missingGroups);
         Map<String, LongSummaryStatistics> lags = call.compute(() -> lagsByTopic(call, survey));
         TopicFigures none = new TopicFigures("", List.of(), DescribeUsage.Traffic.NONE, false);
         LongSummaryStatistics unread = new LongSummaryStatistics();
-        return topics.map(topic ->
-                row(topic, survey.topics().getOrDefault(topic.name(), none), lags.getOrDefault(topic.name(), unread)));
+        return topics.map(topic -> row(
+                topic,
+                survey.topics().getOrDefault(topic.name(), none),
+                lags.getOrDefault(topic.name(), unread),
+                missingGroups.isPresent()));
     }
 
     private static Map<String, LongSummaryStatistics> lagsByTopic(Call call, Survey survey) {
@@ -104,7 +117,8 @@ final class TopicCalls {
         return lags;
     }
 
-    private static Row row(ClusterImage.Topic topic, TopicFigures figures, LongSummaryStatistics lags) {
+    private static Row row(
+            ClusterImage.Topic topic, TopicFigures figures, LongSummaryStatistics lags, boolean lacksGroups) {
         return new Row(
                 topic.name(),
                 topic.partitionCount(),
@@ -118,12 +132,14 @@ final class TopicCalls {
                 lags.getCount(),
                 Math.max(0, lags.getMax()),
                 Tiering.isOnIn(topic.configs()),
-                ScheduledRecords.targetOf(topic.configs()));
+                ScheduledRecords.targetOf(topic.configs()),
+                figures.sum(each -> each.isKnown() ? 1 : 0) < topic.partitionCount(),
+                lacksGroups);
     }
 
     static Object partitions(Call call) throws InterruptedException {
         Metadata.Topic topic = call.topic(call.name());
-        Survey survey = call.survey();
+        Survey survey = call.survey(topic.name()::equals);
         Racks racks = new Racks(call.backend().cluster().brokers());
         return call.page(topic.partitions().stream(), each -> Integer.toString(each.partition()))
                 .map(now -> new PartitionFigures(
@@ -136,9 +152,17 @@ final class TopicCalls {
     }
 
     static Object tiering(Call call) {
-        return call.page(
-                call.ask(new DescribeTiering(call.topic(call.name()).name(), true)).partitions().stream(),
-                each -> Integer.toString(each.partition()));
+        Metadata.Topic topic = call.topic(call.name());
+        List<DescribeTiering.Partition> described =
+                call.ask(new DescribeTiering(topic.name(), true)).partitions();
+        if (Tiering.isOnIn(topic.configs())) {
+            Set<Integer> answered =
+                    described.stream().map(DescribeTiering.Partition::partition).collect(Collectors.toSet());
+            call.gaps()
+                    .add(SurveyGaps.unanswered(ClusterAccess.partitionsOf(topic).stream()
+                            .filter(each -> !answered.contains(each.partition()))));
+        }
+        return call.page(described.stream(), each -> Integer.toString(each.partition()));
     }
 
     /** Changed settings come first. With {@code sort=effect}, the common ones follow, and those without an effect come last. */

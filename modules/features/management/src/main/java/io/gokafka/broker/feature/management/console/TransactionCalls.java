@@ -16,6 +16,7 @@ import io.gokafka.broker.feature.management.survey.TransactionSurvey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Transactional producers and their transactions. */
 final class TransactionCalls {
@@ -63,6 +64,11 @@ final class TransactionCalls {
                                         (Row row) -> -row.openMillis().orElse(-1L))
                                 .thenComparing(Row::id)),
                 Row::id);
+        if (!all.unanswered().isEmpty()) {
+            call.gaps()
+                    .add("Transactional producers may be missing, because these brokers have given no list: "
+                            + all.unanswered().stream().map(BrokerId::value).collect(Collectors.joining(", ")) + ".");
+        }
         return new Listing(page.total(), page.offset(), page.items(), all.unanswered(), call.omitted(all.omitted()));
     }
 
@@ -122,6 +128,7 @@ final class TransactionCalls {
                     .map(DescribeProducers.Producer::transactionStart)
                     .findFirst();
         } catch (RequestException _) {
+            call.gaps().add("The offsets at which readers wait are missing where no leader has answered.");
             return Optional.empty(); // a partition without a leader does not hide the others
         }
     }

@@ -20,9 +20,16 @@ import java.util.function.ToLongFunction;
  *
  * @param rank the place among the coordinator's groups, from 0: first those with members, then those with the latest commits
  * @param positions by topic and partition; without partitions whose end no broker has told
+ * @param isPartial whether {@code positions} lacks such a partition
  */
 public record GroupLag(
-        String name, BrokerId coordinator, int rank, GroupState state, int members, List<Position> positions) {
+        String name,
+        BrokerId coordinator,
+        int rank,
+        GroupState state,
+        int members,
+        List<Position> positions,
+        boolean isPartial) {
     /**
      * A group's place in a partition.
      *
@@ -33,8 +40,15 @@ public record GroupLag(
     public record Position(String topic, int partition, long offset, long lag, long deleted) {}
 
     static GroupLag of(DescribeUsage.Group group, BrokerId coordinator, int rank, Map<String, TopicFigures> topics) {
+        List<Position> positions = positionsOf(group.offsets(), topics);
         return new GroupLag(
-                group.name(), coordinator, rank, group.state(), group.members(), positionsOf(group.offsets(), topics));
+                group.name(),
+                coordinator,
+                rank,
+                group.state(),
+                group.members(),
+                positions,
+                positions.size() < group.offsets().size());
     }
 
     /** The positions of a group, by topic and partition. An offset is negative without a commit. */
@@ -64,7 +78,8 @@ public record GroupLag(
                         rank,
                         state,
                         members,
-                        positions.stream().filter(isKept).toList());
+                        positions.stream().filter(isKept).toList(),
+                        isPartial);
     }
 
     /** The sum of a figure for each topic, by name. */

@@ -57,7 +57,8 @@ public final class History {
         Map<String, Double> ranked = new LinkedHashMap<>();
         survey.groups().values().stream()
                 .sorted(Comparator.comparingInt(GroupLag::rank))
-                .forEachOrdered(group -> ranked.put(group.name(), (double) group.lag()));
+                .forEachOrdered(
+                        group -> ranked.put(group.name(), group.isPartial() ? Double.NaN : (double) group.lag()));
         lags = extended(lags, ranked, replaces);
         growing = lags.entrySet().stream()
                 .filter(each -> grows(times, each.getValue()))

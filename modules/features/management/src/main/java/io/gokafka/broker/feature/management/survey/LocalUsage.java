@@ -112,7 +112,8 @@ public final class LocalUsage {
                 logs,
                 traffic.get(),
                 coordinated.items(),
-                coordinated.omitted());
+                coordinated.omitted(),
+                coordinated.isPartial());
     }
 
     private List<String> warnings() {

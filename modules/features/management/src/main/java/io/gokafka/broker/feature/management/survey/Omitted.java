@@ -3,16 +3,28 @@ package io.gokafka.broker.feature.management.survey;
 import io.gokafka.api.BrokerId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** How many groups did not fit into a survey, by their coordinators. Immutable. */
-public record Omitted(Map<BrokerId, Integer> byBroker) {
-    static final Omitted NONE = new Omitted(Map.of());
+/**
+ * The groups that a survey lacks. Immutable.
+ *
+ * @param byBroker how many groups did not fit, by their coordinators
+ * @param counted the brokers that have listed or counted all of their groups
+ */
+public record Omitted(Map<BrokerId, Integer> byBroker, Set<BrokerId> counted) {
+    static final Omitted NONE = new Omitted(Map.of(), Set.of());
 
-    static <T> Omitted of(Map<BrokerId, T> answers, ToIntFunction<T> count) {
-        return new Omitted(answers.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> count.applyAsInt(each.getValue()))));
+    static <T> Omitted of(Map<BrokerId, T> answers, ToIntFunction<T> count, Predicate<T> lacksGroups) {
+        return new Omitted(
+                answers.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, each -> count.applyAsInt(each.getValue()))),
+                answers.entrySet().stream()
+                        .filter(each -> !lacksGroups.test(each.getValue()))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
     }
 
     /** The omitted groups of one coordinator. */

@@ -43,6 +43,11 @@ public record PartitionFigures(String topic, Metadata.Partition state, List<Told
         return !logs.isEmpty();
     }
 
+    /** Whether a leader has told the figures. The figures of a follower may be behind. */
+    public boolean isCurrent() {
+        return logs.stream().anyMatch(each -> each.log().leads());
+    }
+
     /** The first offset. */
     public long start() {
         return highest(DescribeUsage.Log::start);

@@ -34,7 +34,8 @@ public record QueueSurvey(Map<String, Group> groups, Omitted omitted) {
                 .collect(Collectors.groupingBy(QueueFigures::group))
                 .forEach((name, partitions) -> groups.put(name, new Group(broker, List.copyOf(partitions)))));
         return new QueueSurvey(
-                Collections.unmodifiableMap(groups), Omitted.of(told, DescribeQueues.Result::omittedGroups));
+                Collections.unmodifiableMap(groups),
+                Omitted.of(told, DescribeQueues.Result::omittedGroups, DescribeQueues.Result::lacksGroups));
     }
 
     /** The partitions of all groups. */

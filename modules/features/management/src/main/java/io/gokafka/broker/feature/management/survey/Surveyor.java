@@ -92,6 +92,20 @@ public final class Surveyor {
         return isDue && made.await(atMost.toNanos(), TimeUnit.NANOSECONDS) ? latest : last;
     }
 
+    /** As {@link #fresh}. What needs attention includes the survey's age, when no new survey came in time. */
+    public Survey dated(Duration atMost) throws InterruptedException {
+        Survey survey = fresh(atMost);
+        return survey.time() == 0
+                ? survey
+                : survey.withAttention(
+                        SurveyGaps.age(survey, from.clock().millis()).stream().toList());
+    }
+
+    /** Whether this broker knows a leader of the metadata now. Without one, the broker may lack changes. */
+    public boolean knowsMetadataLeader() {
+        return from.metadata().leader().isPresent();
+    }
+
     /** Something was changed, and the next survey has to show it. */
     public void outdated() {
         isOutdated = true;
@@ -114,11 +128,8 @@ public final class Surveyor {
         isOutdated = false;
         Readings readings = read();
         Survey tallied = Tally.of(readings, usageBefore, latest);
-        Survey linked = from.balance()
-                .fetch()
-                .map(tallied::with)
-                .orElse(tallied)
-                .with(from.links().fetch())
+        Survey linked = withLinks(from.balance().fetch().map(tallied::with).orElse(tallied))
+                .withAttention(SurveyGaps.readers(tallied))
                 .withAttention(from.tiering().attention());
         latest = from.backups().fetch().map(linked::with).orElse(linked);
         intervalNanos = latest.interval().toNanos();
@@ -127,6 +138,15 @@ public final class Surveyor {
         history.add(latest);
         madeAt = System.nanoTime();
         next.getAndSet(new CountDownLatch(1)).countDown();
+    }
+
+    private Survey withLinks(Survey survey) throws InterruptedException {
+        try {
+            return survey.with(from.links().fetch());
+        } catch (RequestException _) {
+            return survey.withAttention(List.of(
+                    "The links to other clusters are missing here, because no leader of the metadata has answered."));
+        }
     }
 
     /** Only what the next survey needs stays in memory. */

@@ -30,7 +30,7 @@ final class Tally {
 
     private Tally(Readings now) {
         this.now = now;
-        omitted = Omitted.of(now.usage(), DescribeUsage.Result::omittedGroups);
+        omitted = Omitted.of(now.usage(), DescribeUsage.Result::omittedGroups, DescribeUsage.Result::lacksGroups);
     }
 
     static Survey of(Readings now, Map<BrokerId, DescribeUsage.Result> usageBefore, Survey before) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicNames;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
@@ -80,6 +81,72 @@ class TallyTest {
     void lagGoesByTheReplicaThatKnowsMostAndIsNeverNegative() {
         assertEquals(List.of(60L), lags(first(Map.of(A, usage(1, 100), B, usage(1, 70)))));
         assertEquals(List.of(0L), lags(first(Map.of(A, usage(1, 30)))));
+    }
+
+    private static Survey withCoordinator(boolean leads, boolean lacksGroups) {
+        TopicPartition offsets = new TopicPartition(TopicNames.CONSUMER_OFFSETS, 0);
+        Metadata.Topic topic = new Metadata.Topic(
+                offsets.topic(),
+                new UUID(0, 2),
+                1,
+                Map.of(),
+                List.of(new Metadata.Partition(0, Optional.of(A), 1, List.of(A), List.of(A))));
+        DescribeUsage.Result usage = new DescribeUsage.Result(
+                "1",
+                Duration.ZERO,
+                new DescribeUsage.Disk(100, 50, 1),
+                List.of(),
+                List.of(new DescribeUsage.Log(offsets, 0, 0, 0, leads)),
+                Map.of(),
+                usage(1, 1).groups(),
+                0,
+                lacksGroups);
+        Metadata.Result cluster = new Metadata.Result(
+                "c",
+                List.of(new BrokerInfo(A, 1, Map.of(), true)),
+                Optional.of(A),
+                List.of(A),
+                List.of(topic),
+                Map.of());
+        return Tally.of(new Readings(1000, cluster, List.of(), Map.of(A, usage)), Map.of(), Survey.NONE);
+    }
+
+    @Test
+    void groupsAreWholeOnlyWhenEachCoordinatorLeadsAndHasAnswered() {
+        assertEquals(Optional.empty(), SurveyGaps.groups(withCoordinator(true, false)));
+        assertTrue(
+                SurveyGaps.groups(withCoordinator(false, false)).orElseThrow().contains("1 of 1 partitions"));
+        assertTrue(SurveyGaps.groups(withCoordinator(true, true)).isPresent());
+    }
+
+    @Test
+    void lagWithoutThePartitionsEndIsPartialAndLeavesAGapInTheHistory() {
+        Survey survey = withCoordinator(true, false);
+        History history = new History();
+        history.add(survey);
+
+        assertEquals(
+                List.of(true),
+                survey.groups().values().stream().map(GroupLag::isPartial).toList());
+        assertEquals(List.of(), history.lag("billing"));
+    }
+
+    @Test
+    void partitionWithoutItsLeadersFiguresIsNamedOnlyWhereItsTopicIsShown() {
+        Survey survey = first(Map.of(B, usage(1, 70, false)));
+
+        assertTrue(SurveyGaps.partitions(survey, _ -> true).orElseThrow().endsWith(": orders-0."));
+        assertEquals(Optional.empty(), SurveyGaps.partitions(survey, _ -> false));
+        assertEquals(Optional.empty(), SurveyGaps.partitions(first(Map.of(A, usage(1, 70))), _ -> true));
+    }
+
+    @Test
+    void overdueSurveyTellsItsAge() {
+        Survey survey = first(Map.of(A, usage(1, 70)));
+
+        assertEquals(Optional.empty(), SurveyGaps.age(survey, 6_000));
+        assertTrue(SurveyGaps.age(survey, 61_000).orElseThrow().contains("60 s ago"));
+        assertTrue(SurveyGaps.age(Survey.NONE, 0).isPresent());
     }
 
     @Test

@@ -1,0 +1,49 @@
+// Registering a schema. The first submit checks the compatibility, and the second one registers what was checked.
+import { html, useState } from '../lib.js';
+import { call, path } from '../api.js';
+import { schemaLink } from '../address.js';
+import { formatName, pairs, sentence, visible } from '../format.js';
+import { Change, Field } from '../forms.js';
+
+const FORMATS = Object.fromEntries(['AVRO', 'PROTOBUF', 'JSON'].map(format => [format, formatName(format)]));
+
+function reference([name, target]) {
+  const [, subject, version] = target.match(/^(.*?)(?:@(\d+))?$/);
+  return { name, subject, version };
+}
+
+/** With `shown`, which is the answer about one version of the `subject`, the form begins with that version. */
+export function Register({ subject: fixed, shown }) {
+  const [verdict, setVerdict] = useState();
+  const act = async fields => {
+    const { subject = fixed, format, text, references } = fields;
+    const schema = { format, text, references: pairs(references).map(reference) };
+    const checked = JSON.stringify(fields);
+    if (!verdict?.compatible || verdict.checked !== checked) {
+      return setVerdict({ ...(await call('POST', path`schemas/${subject}/check`, schema, { changes: false })), subject, checked });
+    }
+    const { version, id, created } = await call('POST', path`schemas/${subject}/versions`, schema);
+    location.hash = schemaLink(subject, version);
+    return `${created ? 'Registered' : 'The subject has this schema already, as'} version ${version} with id ${id}.`;
+  };
+  return html`
+    <${Change} label=${fixed ? 'Register a version' : 'Register a schema'} submit=${verdict?.compatible ? 'Register' : 'Check'} primary action=${act}
+      onInput=${() => setVerdict()} onClose=${() => setVerdict()}>
+      ${!fixed && html`<${Field} label="Subject" name="subject" required hint="The values of topic orders have the subject orders-value." />`}
+      <${Field} label="Format" name="format" options=${FORMATS} defaultValue=${shown?.version.type} />
+      <${Field} label="Schema" name="text" rows="10" required defaultValue=${shown?.text} />
+      <${Field} label="References" name="references" rows="2" hint="One NAME=SUBJECT@VERSION on each line, such as money.proto=money@1."
+        defaultValue=${shown?.references.map(each => `${each.name}=${each.subject}@${each.version}`).join('\n')} />
+      ${verdict && html`<${Verdict} ...${verdict} />`}
+    <//>`;
+}
+
+function Verdict({ subject, compatible, level, newSubject, conflicts }) {
+  const uncompared = newSubject ? `There is no subject ${visible(subject)} yet` : level === 'none' && 'The compatibility level is none';
+  if (compatible && uncompared) return html`<p class="notice warn" role="status">The schema is valid. ${uncompared}, so nothing was compared.</p>`;
+  return html`
+    <div class="notice ${compatible ? '' : 'bad'}" role="status">
+      <p>The schema is ${!compatible && 'not '}compatible at level ${level.replace('-', ' ')}.</p>
+      ${!compatible && html`<ul>${conflicts.map(conflict => html`<li>${visible(sentence(conflict))}</li>`)}</ul>`}
+    </div>`;
+}

@@ -1,0 +1,45 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.broker.http.Json;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Collectors;
+
+/** What is missing or old in the answer to one call. The sentences become the answer's field {@code incomplete}. Safe for use by several threads. */
+final class Gaps {
+    private final Set<String> sentences = new CopyOnWriteArraySet<>();
+
+    /** Each answer rests on this broker's copy of the metadata. */
+    Gaps(Backend backend) {
+        if (!backend.surveyor().knowsMetadataLeader()) {
+            String down = backend.cluster().brokers().stream()
+                    .filter(broker -> !broker.alive())
+                    .map(broker -> broker.id().value())
+                    .collect(Collectors.joining(", "));
+            add("Broker " + backend.self()
+                    + " knows no leader of the cluster's metadata, so its topics, settings and rights may be old."
+                    + (down.isEmpty() ? "" : " Down or cut off: " + down + "."));
+        }
+    }
+
+    void add(String sentence) {
+        sentences.add(sentence);
+    }
+
+    /** Adds the sentence, if there is one. */
+    void add(Optional<String> sentence) {
+        sentence.ifPresent(sentences::add);
+    }
+
+    /** An answer without gaps stays as it is. */
+    Object addedTo(Object answer) {
+        if (sentences.isEmpty()) {
+            return answer;
+        }
+        Map<Object, Object> fields = Json.fieldsOf(answer);
+        fields.put("incomplete", sentences);
+        return fields;
+    }
+}
