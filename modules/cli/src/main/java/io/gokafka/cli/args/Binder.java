@@ -8,7 +8,6 @@ import com.beust.jcommander.ParameterDescription;
 import com.beust.jcommander.ParameterException;
 import io.gokafka.cli.error.CliException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -31,9 +30,7 @@ public final class Binder {
         commander.createDescriptions();
         flags = commander.getParameters().stream()
                 .filter(p -> !p.getParameter().hidden())
-                .sorted(Comparator.comparingInt((ParameterDescription p) ->
-                                p.getParameterAnnotation().order())
-                        .thenComparing(ParameterDescription::getLongestName))
+                .sorted(Binder::inOrderOfHelp)
                 .map(Binder::flag)
                 .toList();
     }
@@ -74,6 +71,14 @@ public final class Binder {
         List<String> plain = new ArrayList<>(ours.arguments());
         plain.addAll(sorted.plain());
         return plain;
+    }
+
+    /** Written out, because the AOT cache omits the lambdas of {@code Comparator}, so each start would generate them. */
+    private static int inOrderOfHelp(ParameterDescription one, ParameterDescription other) {
+        int byOrder = Integer.compare(
+                one.getParameterAnnotation().order(),
+                other.getParameterAnnotation().order());
+        return byOrder != 0 ? byOrder : one.getLongestName().compareTo(other.getLongestName());
     }
 
     private static Flag flag(ParameterDescription description) {
