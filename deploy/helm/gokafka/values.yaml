@@ -142,6 +142,8 @@ podDisruptionBudget:
 serviceMonitor:
   enabled: false
   interval: 30s
+  # Series for each partition, which the usual alerts for kafka_exporter need.
+  partitions: true
   labels: {}
   # With TLS: a secret with the username and the password of a user who may describe the cluster.
   loginSecretName: ""

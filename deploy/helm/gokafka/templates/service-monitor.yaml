@@ -16,6 +16,10 @@ spec:
   endpoints:
     - port: http
       path: /metrics
+      {{- if ne (toString .Values.serviceMonitor.partitions) "false" }}
+      params:
+        partitions: ["true"]
+      {{- end }}
       interval: {{ .Values.serviceMonitor.interval }}
       # The alerts follow a broker by its instance, and a pod's address changes at each restart.
       relabelings:

@@ -158,6 +158,7 @@ class SecuredCluster(MachineTest):
         self.assertIn("orders", topics)
         (endpoint,) = release.all("ServiceMonitor")[0]["spec"]["endpoints"]
         self.assertIn({"targetLabel": "job", "replacement": "shop/gokafka"}, endpoint["relabelings"])
+        self.assertEqual({"partitions": ["true"]}, endpoint["params"])
         name = endpoint["tlsConfig"]["serverName"]
         curl = ["curl", "-fs", "--noproxy", "*", "--cacert", tls / "ca.crt", "-u", f"admin:{password}"]
         self.assertIn("gokafka_build_info", machine.in_network(*curl, f"https://{name}:8080/metrics"))

@@ -146,6 +146,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions can be neither read nor written. Start the brokers of their replicas."
+      - alert: GokafkaPartitionsUnderMinIsr
+        expr: min by (job) (gokafka_cluster_partitions_under_min_isr - gokafka_cluster_partitions_without_leader) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions have fewer replicas in sync than min.insync.replicas, so records with acks=all fail. Start the brokers of their replicas."
       - alert: GokafkaReplicasMissing
         expr: max by (job) (gokafka_cluster_partitions_under_replicated) > 0
         for: 10m

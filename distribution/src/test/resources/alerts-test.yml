@@ -22,6 +22,19 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: []
+  - name: partitions under min.insync.replicas in one cluster, and only offline partitions in another
+    interval: 1m
+    input_series:
+      - {series: 'gokafka_cluster_partitions_under_min_isr{job="k",instance="a"}', values: 2x5}
+      - {series: 'gokafka_cluster_partitions_without_leader{job="k",instance="a"}', values: 0x5}
+      - {series: 'gokafka_cluster_partitions_under_min_isr{job="offline",instance="b"}', values: 2x5}
+      - {series: 'gokafka_cluster_partitions_without_leader{job="offline",instance="b"}', values: 2x5}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="GokafkaPartitionsUnderMinIsr",job="k"}', value: 1}
+          - {labels: '{alertname="GokafkaPartitionsWithoutLeader",job="offline"}', value: 1}
   - name: moves that stand still and an uneven topic in one cluster, and a slow move in another
     interval: 1m
     input_series:

@@ -454,6 +454,9 @@ const scenarios = {
     await use('button', `Remove the quota of client id '${topic}'`);
     await use('button', 'Remove');
     await see('Removed the quota');
+    await use('link', 'Usage');
+    await see('ANONYMOUS');
+    await inspect('usage');
   },
 
   async access(topic, password) {

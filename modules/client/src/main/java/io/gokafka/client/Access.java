@@ -8,6 +8,7 @@ import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.DescribeQuotas;
+import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.security.Acl;
@@ -76,6 +77,11 @@ public final class Access {
     /** The users that have a password, by name. */
     public List<DescribeUsers.User> users() {
         return caller.ask(new DescribeUsers()).users();
+    }
+
+    /** The traffic, connections and throttled time of each user. A broker that does not answer is no error: the result names that broker. */
+    public DescribeUserUsage.Result usage() {
+        return caller.ask(new DescribeUserUsage());
     }
 
     /** Adds rules, all or none. One that is there already is no error. */

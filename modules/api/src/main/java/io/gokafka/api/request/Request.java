@@ -79,6 +79,7 @@ public sealed interface Request<R extends Response>
                 DescribeTiering,
                 DescribeTransaction,
                 DescribeUsage,
+                DescribeUserUsage,
                 DescribeUsers,
                 DrainBroker,
                 ElectLeader,

@@ -78,6 +78,7 @@ public sealed interface Response
                 DescribeTiering.Result,
                 DescribeTransaction.Result,
                 DescribeUsage.Result,
+                DescribeUserUsage.Result,
                 DescribeUsers.Result,
                 DrainBroker.Result,
                 ElectLeader.Result,

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
@@ -54,6 +55,8 @@ public final class PortGuard {
 
     private record Eviction(Admission connection, String why) {}
 
+    private record Place(String user, Runnable uncount) {}
+
     private final PortLimits limits;
     private final Security security;
     private final AddressLimit byAddress;
@@ -65,7 +68,7 @@ public final class PortGuard {
     // Guarded by this.
     private final Strangers strangers = new Strangers();
     private final Groups<String, Admission> users = new Groups<>();
-    private final Map<Admission, String> userOf = new HashMap<>();
+    private final Map<Admission, Place> places = new HashMap<>();
     private long accepted;
 
     /**
@@ -185,14 +188,15 @@ public final class PortGuard {
             if (connection.stage() == Admission.Stage.CLOSED) {
                 throw new RequestException(ErrorCode.UNAVAILABLE, "the connection was closed; connect again");
             }
-            if (!session.isBroker() && !userOf.containsKey(connection) && isFull()) {
+            if (!session.isBroker() && !places.containsKey(connection) && isFull()) {
                 evictions.add(makeRoomFor(session.user()));
             }
             leavePlace(connection);
             connection.advanceTo(Admission.Stage.LOGGED_IN);
             if (!session.isBroker()) {
                 users.add(session.user(), connection);
-                userOf.put(connection, session.user());
+                places.put(
+                        connection, new Place(session.user(), security.quotas().connected(session)));
             }
         }
         close(evictions);
@@ -206,7 +210,10 @@ public final class PortGuard {
             throw new RequestException(ErrorCode.OVERLOADED, full + "; close some, or try again later");
         }
         Admission newest = largest.getLast();
-        return evict(newest, full + ", and user '" + userOf.get(newest) + "' has the most of them");
+        return evict(
+                newest,
+                full + ", and user '"
+                        + Objects.requireNonNull(places.get(newest)).user() + "' has the most of them");
     }
 
     synchronized void advanced(Admission stranger) {
@@ -278,9 +285,10 @@ public final class PortGuard {
 
     private void leavePlace(Admission connection) {
         strangers.remove(connection);
-        String user = userOf.remove(connection);
-        if (user != null) {
-            users.remove(user, connection);
+        Place place = places.remove(connection);
+        if (place != null) {
+            users.remove(place.user(), connection);
+            place.uncount().run();
         }
     }
 

@@ -36,6 +36,15 @@ public interface Quotas {
         return millis;
     }
 
+    /**
+     * Counts a connection of a user. {@link PortGuard} calls this method at each login. By default nothing is counted.
+     *
+     * @return what to run once when the connection has ended, or has gone to another user
+     */
+    default Runnable connected(Session session) {
+        return () -> {};
+    }
+
     /** The client's quota in bytes, or requests, a second; empty when it has none, and by default. */
     default OptionalDouble rate(RequestContext client, QuotaType type) {
         return OptionalDouble.empty();

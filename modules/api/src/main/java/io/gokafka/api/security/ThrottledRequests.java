@@ -12,8 +12,8 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -23,11 +23,22 @@ import java.util.function.Consumer;
  * OVERLOADED}. A fetch holds none, and waits as long as it takes. A fetch waits again when other fetches of the
  * client have used the quota up meanwhile: an empty answer would look like the end of the log.
  */
-public record ThrottledRequests(Requests broker, Quotas quotas) implements Requests {
+public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) implements Requests {
     private static final int LONGEST_WAIT_MILLIS = 2000;
 
     /** Fetches that have waited together all get records while the debt is below this, so that none of them starves. */
     private static final int DEBT_AFTER_A_WAIT_MILLIS = 10_000;
+
+    /** How a request waits for its quota. A caller that holds something scarce can give that back for the time. */
+    public interface Pause {
+        /** Blocks for at least a positive time, or refuses the request by a {@link RequestException}. Any virtual thread may call this method. */
+        void await(Duration time) throws InterruptedException;
+    }
+
+    /** Requests sleep while they wait. */
+    public ThrottledRequests(Requests broker, Quotas quotas) {
+        this(broker, quotas, Thread::sleep);
+    }
 
     @Override
     @SuppressWarnings("unchecked") // a fetch is answered with its own result
@@ -136,9 +147,11 @@ public record ThrottledRequests(Requests broker, Quotas quotas) implements Reque
                 .sum();
     }
 
-    private static void sleep(int millis) {
+    private void sleep(int millis) {
         try {
-            TimeUnit.MILLISECONDS.sleep(millis);
+            if (millis > 0) {
+                pause.await(Duration.ofMillis(millis));
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new RequestException(ErrorCode.UNAVAILABLE, "the broker stopped working on the request");

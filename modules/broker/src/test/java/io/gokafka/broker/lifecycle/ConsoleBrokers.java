@@ -24,8 +24,10 @@ import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.FreePorts;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,6 +86,21 @@ final class ConsoleBrokers implements AutoCloseable {
 
     void produce(String topic, int partition, RecordBatch batch) {
         ask(new Produce(topic, partition, Acks.ALL, batch, Duration.ofSeconds(20)));
+    }
+
+    /** The samples of all running brokers, with those of the partitions. */
+    List<String> metrics() {
+        return brokers.stream().flatMap(broker -> metricsOf(broker).lines()).toList();
+    }
+
+    private static String metricsOf(RunningBroker broker) {
+        URI page = URI.create(
+                "http://" + broker.info().endpoint(BrokerInfo.HTTP).orElseThrow() + "/metrics?partitions=true");
+        try (InputStream in = page.toURL().openStream()) {
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The answer to a call that must succeed. */

@@ -13,13 +13,14 @@ import { Quotas } from './pages/quotas.js';
 import { Schemas, Subject } from './pages/schemas.js';
 import { Topic, Topics } from './pages/topics.js';
 import { Transaction, Transactions } from './pages/transactions.js';
+import { Usage } from './pages/usage.js';
 
 const NotFound = () => html`<${Title} text="No such page" /><p>There is nothing at this address. <a href="#/">Go to the first page.</a></p>`;
 
 /** By the first part of the address: the page of all, and that of one by its name. */
 const PAGES = new Map([
   ['', [Overview]], ['topics', [Topics, Topic]], ['groups', [Groups, Group]], ['queues', [Queues, Queue]], ['brokers', [Brokers, Broker]], ['settings', [BrokerSettings, BrokerSettings]], ['access', [Access]], ['login', [Login]],
-  ['schemas', [Schemas, Subject]], ['transactions', [Transactions, Transaction]], ['quotas', [Quotas]],
+  ['schemas', [Schemas, Subject]], ['transactions', [Transactions, Transaction]], ['quotas', [Quotas]], ['usage', [Usage]],
 ]);
 
 function Login() {
@@ -63,6 +64,7 @@ function Header({ session, section }) {
     ['Schemas', '#/schemas'],
     ['Transactions', '#/transactions'],
     session.seesCluster && ['Brokers', '#/brokers'],
+    ['Usage', '#/usage'],
     session.seesCluster && ['Quotas', '#/quotas'],
     session.seesCluster && isSecured && ['Access', '#/access'],
   ].filter(Boolean);

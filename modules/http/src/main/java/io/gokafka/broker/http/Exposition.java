@@ -3,12 +3,14 @@ package io.gokafka.broker.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayDeque;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Writes Prometheus' text format 0.0.4, or OpenMetrics 1.0. A family is begun, and then its samples are added. Samples whose number clients
@@ -16,6 +18,7 @@ import java.util.function.Consumer;
  */
 public final class Exposition {
     private static final int PART_CHARS = 128 << 10;
+    private static final Pattern SPELLED_OUT = Pattern.compile("\\\\u[0-9a-f]{4}");
 
     /** What is still to be written, in order. A step writes a little, and returns false when it has finished. */
     private final Queue<BooleanSupplier> steps = new ArrayDeque<>();
@@ -61,12 +64,8 @@ public final class Exposition {
         text.append(name).append(suffix);
         for (int i = 0; i < labels.length; i += 2) {
             text.append(i == 0 ? '{' : ',').append(labels[i]).append("=\"");
-            text.append(labels[i + 1]
-                            .replace("\\", "\\\\")
-                            .replace("\"", "\\\"")
-                            .replace("\n", "\\n")
-                            .replace("\0", "\\\\u0000"))
-                    .append('"');
+            appendLabel(labels[i + 1]);
+            text.append('"');
         }
         text.append(labels.length == 0 ? " " : "} ");
         if (value.doubleValue() == (double) value.longValue()) {
@@ -75,6 +74,31 @@ public final class Exposition {
             text.append(value.doubleValue());
         }
         text.append('\n');
+    }
+
+    private void appendLabel(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            if (c == '\n') {
+                text.append("\\n");
+            } else if (actsOnTerminal(c) || (c == '\\' && looksSpelledOut(value, i))) {
+                text.append("\\\\u").append(HexFormat.of().toHexDigits(c));
+            } else if (c == '\\' || c == '"') {
+                text.append('\\').append(c);
+            } else {
+                text.append(c);
+            }
+        }
+    }
+
+    /** Control characters, Unicode's line breaks, and the characters that turn text around. The formats have no escapes for them. */
+    private static boolean actsOnTerminal(char c) {
+        return Character.isISOControl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+    }
+
+    /** Such a backslash is spelled out too, so that two names never get the same series. */
+    private static boolean looksSpelledOut(String value, int backslash) {
+        return SPELLED_OUT.matcher(value).region(backslash, value.length()).lookingAt();
     }
 
     /**

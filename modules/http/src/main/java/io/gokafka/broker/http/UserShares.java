@@ -2,36 +2,34 @@ package io.gokafka.broker.http;
 
 import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.security.Session;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A bounded amount, such as memory or turns, that the requests of all users share. One user gets half of it at most, so one user cannot
+ * A bounded amount of memory that the requests of all users share. One user gets half of it at most, so one user cannot
  * keep the others out. There are two exceptions. A user that holds nothing may take any amount. Clients without a login are not told
  * apart, so they may take all.
  *
  * <p>Safe for use by several threads.
  */
-public final class UserShares {
+final class UserShares {
     /** What one request holds. Close it once. */
-    public interface Share extends AutoCloseable {
+    interface Share extends AutoCloseable {
         @Override
         void close();
     }
 
     private final long total;
     private final ReentrantLock lock = new ReentrantLock(true);
-    private final Condition freed = lock.newCondition();
+
     private final Map<String, Long> byUser = new HashMap<>();
     private final Optional<MemoryBudget> memory;
     private long taken;
 
     /** Makes one of which nothing is taken. */
-    public UserShares(long total) {
+    UserShares(long total) {
         this.total = total;
         this.memory = Optional.empty();
     }
@@ -65,29 +63,13 @@ public final class UserShares {
         }
     }
 
-    /** Takes an amount, and waits for room. Empty when there was none in time. */
-    public Optional<Share> take(String user, long amount, Duration patience) throws InterruptedException {
-        lock.lock();
-        try {
-            long left = patience.toNanos();
-            Optional<Share> share = takeAtOnce(user, amount);
-            while (share.isEmpty() && left > 0) {
-                left = freed.awaitNanos(left);
-                share = takeAtOnce(user, amount);
-            }
-            return share;
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private void giveBack(String user, long amount) {
         lock.lock();
         try {
             taken -= amount;
             memory.ifPresent(budget -> budget.giveBack(amount));
             byUser.computeIfPresent(user, (_, held) -> held == amount ? null : held - amount);
-            freed.signalAll();
+
         } finally {
             lock.unlock();
         }

@@ -14,6 +14,7 @@ import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.BrokerConfig;
+import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.dynamic.CurrentLimits;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -28,6 +29,7 @@ import io.gokafka.broker.security.login.Users;
 import io.gokafka.broker.security.quota.AddressCounts;
 import io.gokafka.broker.security.quota.ClientQuotas;
 import io.gokafka.broker.security.quota.ConnectionCounts;
+import io.gokafka.broker.security.quota.UserMeters;
 import io.gokafka.broker.security.tls.Certificates;
 import io.gokafka.broker.security.tls.PeerCertificate;
 import io.gokafka.broker.thread.Worker;
@@ -93,7 +95,8 @@ public final class BrokerSecurity implements AutoCloseable {
         quotas = new ClientQuotas(
                 () -> image.get().security().quotas(),
                 client -> client.session().isBroker() || (mode != SecurityMode.REQUIRED && isPeer(client)),
-                System::nanoTime);
+                System::nanoTime,
+                new UserMeters(settings.get(MonitoringKeys.METRICS), System::nanoTime));
         int perAddress = settings.get(SecurityKeys.CONNECTIONS_PER_ADDRESS);
         ports = new Security(
                 mode,

@@ -16,6 +16,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeSchema;
+import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Failure;
@@ -84,6 +85,7 @@ class GuardedRequestsTest {
                         case DescribePrefixLimits _ -> true; // the rule filters the answer: PrefixLimitsTest
                         case ListGroups _, ListTransactions _, ListSubjects _, ListSchemas _, DescribeQueues _ -> true;
                         case DescribeSchema _ -> true; // the rule needs the subjects of the id
+                        case DescribeUserUsage _ -> true; // tells only of the own user: TeamUsageIT
                         case ExportState _ -> true; // each kind checks its own rights: ExportRightsIT
                         default -> false;
                     },

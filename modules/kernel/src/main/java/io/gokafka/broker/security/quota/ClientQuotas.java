@@ -6,6 +6,7 @@ import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.Quotas;
+import io.gokafka.api.security.Session;
 import io.gokafka.broker.text.Hosts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -44,6 +45,7 @@ public final class ClientQuotas implements Quotas {
     private final Supplier<Map<QuotaEntity, Map<QuotaType, Double>>> quotas;
     private final Predicate<RequestContext> isBroker;
     private final LongSupplier nanos;
+    private final UserMeters meters;
 
     /** When each bucket has paid for all that was used; the one used longest ago is first. */
     private final SequencedMap<Bucket, Long> paidAt = new LinkedHashMap<>();
@@ -53,21 +55,52 @@ public final class ClientQuotas implements Quotas {
             Supplier<Map<QuotaEntity, Map<QuotaType, Double>>> quotas,
             Predicate<RequestContext> isBroker,
             LongSupplier nanos) {
+        this(quotas, isBroker, nanos, new UserMeters(false, nanos));
+    }
+
+    /** The same, and tells the meters of each use, also of clients without a quota. */
+    public ClientQuotas(
+            Supplier<Map<QuotaEntity, Map<QuotaType, Double>>> quotas,
+            Predicate<RequestContext> isBroker,
+            LongSupplier nanos,
+            UserMeters meters) {
         this.quotas = quotas;
         this.isBroker = isBroker;
         this.nanos = nanos;
+        this.meters = meters;
+    }
+
+    /** What each user has used. */
+    public UserMeters meters() {
+        return meters;
+    }
+
+    @Override
+    public Runnable connected(Session session) {
+        return meters.connected(session.user());
     }
 
     @Override
     public int use(RequestContext client, QuotaType type, long amount) {
         Bucket bucket = bucketOf(client, type);
-        return bucket == null ? 0 : take(bucket, amount);
+        int millis = bucket == null ? 0 : take(bucket, amount);
+        count(client, type, amount, millis);
+        return millis;
     }
 
     @Override
     public int reserve(RequestContext client, QuotaType type, long amount, int longestWaitMillis) {
         Bucket bucket = bucketOf(client, type);
-        return bucket == null ? 0 : reserve(bucket, amount, longestWaitMillis);
+        int millis = bucket == null ? 0 : reserve(bucket, amount, longestWaitMillis);
+        count(client, type, millis <= longestWaitMillis ? amount : 0, millis);
+        return millis;
+    }
+
+    private void count(RequestContext client, QuotaType type, long amount, int throttledMillis) {
+        boolean changesMeter = throttledMillis > 0 || (amount != 0 && type != QuotaType.REQUEST_PERCENTAGE);
+        if (changesMeter && !isBroker.test(client)) {
+            meters.count(client.session().user(), type, amount, throttledMillis);
+        }
     }
 
     private synchronized int reserve(Bucket bucket, long amount, int longestWaitMillis) {

@@ -6,13 +6,13 @@ import io.gokafka.api.request.AlterLogLevels;
 import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.FindHiddenReaders;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Security;
-import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.MonitoringKeys;
@@ -79,6 +79,7 @@ public final class ManagementFeature implements BrokerFeature {
                 FindHiddenReaders.class,
                 (r, who) -> who.needs(Right.topic(Operation.WRITE, r.topic())).ask(r));
         rules.add(DescribeUsage.class, (r, who) -> who.mustBeBroker().ask(r));
+        rules.add(DescribeUserUsage.class, (r, who) -> who.ask(r)); // the handler leaves other users out
         rules.add(
                 AlterLogLevels.class,
                 (r, who) -> r.levels().isEmpty()
@@ -159,6 +160,7 @@ public final class ManagementFeature implements BrokerFeature {
             PauseWatch pauses = new PauseWatch();
             context.addJob(incidents.job());
             context.addJob(pauses.job());
+            UserUsage.install(context);
             context.addMetrics(new HealthMetrics(kernel.directory()::health));
 
             ClientConcerns concerns = new ClientConcerns(
@@ -183,6 +185,7 @@ public final class ManagementFeature implements BrokerFeature {
                     usage,
                     security,
                     kernel.reports()::electionsWon,
+                    kernel.metadata()::image,
                     context.metrics(),
                     new IncidentMetrics(
                             incidents, pauses, groups, kernel.directory().otherClusters()));
@@ -200,7 +203,7 @@ public final class ManagementFeature implements BrokerFeature {
             Requests cluster = kernel.caller().wholeCluster(meters.watch(kernel.router()));
             return new Backend(
                     kernel.self(),
-                    new ThrottledRequests(security.guard(cluster, topics), security.quotas()),
+                    security.guard(cluster, topics),
                     security.ports(),
                     surveyor,
                     kernel.metadata()::image,

@@ -7,7 +7,6 @@ import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpLogin;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.Json;
-import io.gokafka.broker.http.UserShares;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.List;
@@ -26,9 +25,9 @@ final class Api {
     private final List<Route> routes;
 
     /** Searches and large bodies take memory and CPU from producers and consumers. */
-    private final UserShares heavy = new UserShares(Scan.AT_ONCE);
+    private final Turns heavy = new Turns(Scan.AT_ONCE, 3 * Scan.AT_ONCE, FOR_TURN);
 
-    private final UserShares light = new UserShares(32);
+    private final Turns light = new Turns(32, 32, FOR_TURN);
 
     Api(Backend backend, Admission admission) {
         this.backend = backend;
@@ -65,10 +64,11 @@ final class Api {
         }
         byte[] body = request.isGet() ? new byte[0] : request.body().get(); // a slow sender holds no turn
         boolean isHeavy = route.kind() == Route.Kind.SHOWS_RECORDS || body.length > LARGE_BODY;
-        try (var _ = turn(isHeavy ? heavy : light, client)) {
+        try (Turns.Turn turn = (isHeavy ? heavy : light).take(client.session().user())) {
             Fields fields = request.peer().compute(() -> Fields.of(request, body));
             Gaps gaps = new Gaps(backend);
-            Object answer = route.action().answer(new Call(backend, client, request, name, fields, gaps));
+            Object answer =
+                    route.action().answer(new Call(backend.throttled(turn), client, request, name, fields, gaps));
             if (route.kind() == Route.Kind.CHANGES) {
                 backend.surveyor().outdated();
             }
@@ -77,13 +77,6 @@ final class Api {
                             HttpAnswer.OK,
                             Json.of(route.kind() == Route.Kind.CHANGES ? answer : gaps.addedTo(answer))));
         }
-    }
-
-    private static UserShares.Share turn(UserShares turns, RequestContext client) throws InterruptedException {
-        return turns.take(client.session().user(), 1, FOR_TURN)
-                .orElseThrow(() -> new RequestException(
-                        ErrorCode.OVERLOADED,
-                        "the console of this broker is busy; try again, or use that of another broker"));
     }
 
     /** A broker that is cut off may not have heard of what was asked for. */

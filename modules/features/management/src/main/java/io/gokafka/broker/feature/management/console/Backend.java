@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.management.console;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
+import io.gokafka.api.security.ThrottledRequests;
 import io.gokafka.broker.feature.management.survey.ClientConcerns;
 import io.gokafka.broker.feature.management.survey.Surveyor;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 /**
  * What the console works with.
  *
- * @param requests the whole cluster, behind the rules and quotas
+ * @param requests the whole cluster, behind the rules; for a {@link Call}, also behind the quotas
  * @param surveyor has figures of everything; what a user may not see must be left out, as also of {@code image} and {@code cluster}
  */
 public record Backend(
@@ -26,4 +27,19 @@ public record Backend(
         InstantSource clock,
         ClientConcerns concerns,
         SchemaCache schemas,
-        Visits visits) {}
+        Visits visits) {
+    /** The same behind the quotas, for one call. */
+    Backend throttled(ThrottledRequests.Pause pause) {
+        return new Backend(
+                self,
+                new ThrottledRequests(requests, security.quotas(), pause),
+                security,
+                surveyor,
+                image,
+                cluster,
+                clock,
+                concerns,
+                schemas,
+                visits);
+    }
+}

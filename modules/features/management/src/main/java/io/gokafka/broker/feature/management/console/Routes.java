@@ -61,6 +61,8 @@ final class Routes {
                 Route.of("POST transactions/*/abort", CHANGES, TransactionCalls::abort),
                 Route.of("GET quotas", SHOWS, QuotaCalls::list),
                 Route.of("PATCH quotas", CHANGES, QuotaCalls::alter),
+                Route.of("GET usage/users", SHOWS, UsageCalls::users),
+                Route.of("GET usage/prefixes", SHOWS, UsageCalls::prefixes),
                 Route.of("GET queues", SHOWS, QueueCalls::list),
                 Route.of("GET queues/*", SHOWS, QueueCalls::describe),
                 Route.of("GET queues/*/partitions", SHOWS, QueueCalls::partitions),

@@ -1,11 +1,17 @@
 package io.gokafka.broker.feature.management.metrics;
 
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.broker.feature.management.survey.GroupLag;
 import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.http.Exposition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Groups and partitions under the names and labels of kafka_exporter, so that alerts and dashboards for it fit. */
 record ExporterMetrics(Exposition out) {
@@ -70,9 +76,23 @@ record ExporterMetrics(Exposition out) {
         return slices;
     }
 
-    void partitions(List<PartitionFigures> partitions) {
-        each(partitions, "kafka_topic_partition_current_offset", "The high watermark.", PartitionFigures::end);
-        each(partitions, "kafka_topic_partition_oldest_offset", "The first offset.", PartitionFigures::start);
+    /** A partition whose replicas are all silent has no offsets and no size, because 0 would be wrong. */
+    void partitions(
+            List<PartitionFigures> partitions,
+            List<DescribeStatus.Broker> brokers,
+            Predicate<PartitionFigures> isUnderMinIsr) {
+        List<PartitionFigures> known =
+                partitions.stream().filter(PartitionFigures::isKnown).toList();
+        Map<BrokerId, Integer> numbers = brokers.stream()
+                .map(DescribeStatus.Broker::info)
+                .collect(Collectors.toMap(BrokerInfo::id, BrokerInfo::number));
+        each(known, "kafka_topic_partition_current_offset", "The high watermark.", PartitionFigures::end);
+        each(known, "kafka_topic_partition_oldest_offset", "The first offset.", PartitionFigures::start);
+        each(
+                partitions,
+                "kafka_topic_partition_leader",
+                "The node id of the leader, or -1 for an offline partition.",
+                p -> p.state().leader().map(numbers::get).orElse(-1));
         each(
                 partitions,
                 "kafka_topic_partition_replicas",
@@ -87,13 +107,18 @@ record ExporterMetrics(Exposition out) {
                 partitions,
                 "kafka_topic_partition_under_replicated_partition",
                 "1 when a replica is missing.",
-                p -> p.isUnderReplicated() ? 1 : 0);
+                p -> p.missing() > 0 ? 1 : 0);
         each(
                 partitions,
                 "kafka_topic_partition_leader_is_preferred",
                 "1 when the first replica leads.",
                 p -> p.state().replicas().stream().findFirst().equals(p.state().leader()) ? 1 : 0);
-        each(partitions, "gokafka_partition_size_bytes", "The size of the largest replica.", PartitionFigures::bytes);
+        each(
+                partitions,
+                "gokafka_partition_under_min_isr",
+                "1 when records with acks=all cannot be acknowledged.",
+                p -> isUnderMinIsr.test(p) ? 1 : 0);
+        each(known, "gokafka_partition_size_bytes", "The size of the largest replica.", PartitionFigures::bytes);
     }
 
     private void each(

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.metrics;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.DescribeUsage;
@@ -11,23 +12,27 @@ import io.gokafka.broker.extension.FeatureMetrics;
 import io.gokafka.broker.feature.management.survey.Denials;
 import io.gokafka.broker.feature.management.survey.LocalUsage;
 import io.gokafka.broker.feature.management.survey.Omitted;
+import io.gokafka.broker.feature.management.survey.PartitionFigures;
 import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.feature.management.survey.Surveyor;
 import io.gokafka.broker.feature.management.survey.TopicFigures;
 import io.gokafka.broker.http.Exposition;
 import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.security.BrokerSecurity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
  * {@code /metrics}. It asks nobody: what needs other brokers comes from the last {@link Survey}. A group is told by its coordinator, and a
- * partition by its leader, so that sums over all brokers count each once.
+ * partition by {@linkplain PartitionReporters one broker}, so that sums over all brokers count each once.
  *
  * @param elections how many this broker has won
  */
@@ -38,14 +43,18 @@ public record MetricsPage(
         LocalUsage usage,
         BrokerSecurity security,
         LongSupplier elections,
+        Supplier<ClusterImage> image,
         List<FeatureMetrics> features,
         IncidentMetrics incidents) {
     /** The page without the topics and groups that the client is denied. A large page is written while it is sent. */
     public HttpAnswer answer(HttpRequest request, Denials denials) {
         Map<String, String> parameters = request.parameters();
         Exposition out = new Exposition(request.header("accept").contains("application/openmetrics-text"));
-        Survey survey = denials.filter(surveyor.latest());
+        Survey unfiltered = surveyor.latest();
+        Survey survey = denials.filter(unfiltered);
         boolean whole = isAsked(parameters, "cluster");
+        PartitionReporters reporters = new PartitionReporters(survey.status().brokers());
+        Predicate<PartitionFigures> isReported = each -> whole || reporters.reports(self, each.state());
         meters.writeTo(out, denials::hidesTopic);
         ProcessMetrics.writeTo(out);
         MemoryMetrics.writeTo(MemoryAccount.HEAP, out);
@@ -54,7 +63,11 @@ public record MetricsPage(
         incidents.writeTo(out);
         if (survey.time() > 0) {
             cluster(survey, out);
-            topics(survey, whole, out);
+            out.gauge(
+                            "gokafka_cluster_partitions_under_min_isr",
+                            "Partitions that cannot acknowledge records with acks=all.")
+                    .add(unfiltered.partitions().filter(this::isUnderMinIsr).count());
+            topics(survey, isReported, out);
             omitted(survey, whole, out);
         }
         FeatureMetrics.Surveyed surveyed = new FeatureMetrics.Surveyed(
@@ -71,11 +84,24 @@ public record MetricsPage(
                 .filter(group -> whole || group.coordinator().equals(self))
                 .toList());
         if (isAsked(parameters, "partitions")) {
-            exporter.partitions(survey.partitions()
-                    .filter(each -> each.isKnown() && (whole || each.isLedBy(self)))
-                    .toList());
+            exporter.partitions(
+                    survey.partitions().filter(isReported).toList(),
+                    survey.status().brokers(),
+                    this::isUnderMinIsr);
         }
         return out.toAnswer(heldBytes(survey));
+    }
+
+    private boolean isUnderMinIsr(PartitionFigures partition) {
+        return partition.isUnderMinIsr(partition.isUnderReplicated() ? minInSync(partition.topic()) : 1);
+    }
+
+    private int minInSync(String name) {
+        ClusterImage now = image.get();
+        return now.topic(name)
+                .map(topic -> now.configsOf(topic, self).get("min.insync.replicas"))
+                .map(count -> (int) Quantities.bytes(count.strip()))
+                .orElse(1);
     }
 
     /** The page's own lists, and a share of the survey, which a slow reader keeps in memory. */
@@ -186,7 +212,7 @@ public record MetricsPage(
                 });
     }
 
-    private void topics(Survey survey, boolean whole, Exposition out) {
+    private void topics(Survey survey, Predicate<PartitionFigures> isReported, Exposition out) {
         Collection<TopicFigures> topics = survey.topics().values();
         out.gauge("gokafka_topic_size_bytes", "What the replicas on this broker take on disk.");
         out.addEach(topics, topic -> out.add(topic.sum(each -> each.bytesOn(self)), "topic", topic.name()));
@@ -196,10 +222,10 @@ public record MetricsPage(
         out.addEach(
                 topics,
                 topic -> out.add(topic.sum(each -> each.isLedBy(self) ? each.missing() : 0), "topic", topic.name()));
-        out.gauge("kafka_topic_partitions", "Partitions of a topic; told by the leader of its first one.");
+        out.gauge("kafka_topic_partitions", "Partitions of a topic; told by the broker that reports the first one.");
         out.addEach(
                 topics.stream()
-                        .filter(topic -> whole || topic.partitions().getFirst().isLedBy(self))
+                        .filter(topic -> isReported.test(topic.partitions().getFirst()))
                         .toList(),
                 topic -> out.add(topic.partitions().size(), "topic", topic.name()));
     }

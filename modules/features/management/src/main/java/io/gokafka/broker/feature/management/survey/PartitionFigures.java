@@ -88,6 +88,13 @@ public record PartitionFigures(String topic, Metadata.Partition state, List<Told
         return state.leader().isPresent() && missing() > 0;
     }
 
+    /** Whether {@code acks=all} cannot succeed: that needs a leader, a majority, and {@code minInSync} replicas if the partition has so many. */
+    public boolean isUnderMinIsr(int minInSync) {
+        int replicas = state.replicas().size();
+        return state.leader().isEmpty()
+                || state.available().size() < Math.max(replicas / 2 + 1, Math.min(minInSync, replicas));
+    }
+
     String name() {
         return topic + "-" + state.partition();
     }

@@ -1,0 +1,64 @@
+package io.gokafka.api.request;
+
+import io.gokafka.api.BrokerId;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What each user takes of the brokers. The asked broker collects the figures of all brokers, and waits about two seconds for a silent one. A client
+ * that may not describe the cluster gets only its own user.
+ *
+ * <p>The figures are in memory. A broker counts from its start, and forgets a user after an hour without connections and traffic.
+ */
+public record DescribeUserUsage() implements Request<DescribeUserUsage.Result> {
+    /** The name under which a broker adds up the users beyond its first 1,000. */
+    public static final String OTHERS = "(others)";
+
+    @Override
+    public Destination.AnyBroker destination() {
+        return new Destination.AnyBroker();
+    }
+
+    /**
+     * The figures, which may be a second old.
+     *
+     * @param users sorted by name
+     * @param onlyOwn whether other users are left out, because the client may not describe the cluster
+     * @param missing the brokers whose figures {@code users} lacks
+     */
+    public record Result(List<User> users, boolean onlyOwn, List<MissingBroker> missing) implements Response {
+        public Result {
+            users = List.copyOf(users);
+            missing = List.copyOf(missing);
+        }
+    }
+
+    /**
+     * One user. Bytes are those that quotas count. The rates and the percentage cover the last 10 to 20 seconds.
+     *
+     * @param name {@code ANONYMOUS} for clients without a login
+     * @param connections open connections to all ports for clients
+     * @param bytesIn produced bytes
+     * @param bytesOut consumed bytes
+     * @param throttled for how long the user was over a quota, on the broker where that time is longest
+     * @param bytesInRate produced bytes a second
+     * @param bytesOutRate consumed bytes a second
+     * @param throttledPercent 0 to 100: the recent share of throttled time, on the broker where that share is largest
+     */
+    public record User(
+            String name,
+            int connections,
+            long bytesIn,
+            long bytesOut,
+            Duration throttled,
+            long bytesInRate,
+            long bytesOutRate,
+            int throttledPercent) {}
+
+    /**
+     * A broker that has told no figures.
+     *
+     * @param reason for people; continues a sentence that begins with the broker's name
+     */
+    public record MissingBroker(BrokerId broker, String reason) {}
+}

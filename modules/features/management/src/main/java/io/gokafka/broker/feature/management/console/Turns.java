@@ -1,0 +1,76 @@
+package io.gokafka.broker.feature.management.console;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.ThrottledRequests;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds the calls of one kind. A call that has to wait for its user's quota moves to the slots of throttled calls, and ends there. So only throttled users
+ * wait for quotas, and the memory of their calls stays bounded.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class Turns {
+    private final Slots running;
+    private final Slots throttled;
+    private final Duration timeout;
+
+    Turns(int maxRunning, int maxThrottled, Duration timeout) {
+        running = new Slots(maxRunning);
+        throttled = new Slots(maxThrottled);
+        this.timeout = timeout;
+    }
+
+    /** Waits for a slot. Throws {@code OVERLOADED} after the timeout. */
+    Turn take(String user) throws InterruptedException {
+        if (!running.acquire(user, timeout)) {
+            throw new RequestException(
+                    ErrorCode.OVERLOADED,
+                    "the console of this broker is busy; try again, or use that of another broker");
+        }
+        return new Turn(user);
+    }
+
+    /** The slot of one call. */
+    final class Turn implements ThrottledRequests.Pause, AutoCloseable {
+        private final String user;
+        private @Nullable Slots slots = running;
+
+        private Turn(String user) {
+            this.user = user;
+        }
+
+        @Override
+        public void await(Duration time) throws InterruptedException {
+            if (!leaveRunning()) {
+                throw new RequestException(
+                        ErrorCode.OVERLOADED,
+                        "the user is over its quota for " + time.toMillis()
+                                + " ms, and too many calls wait for quotas; try again then");
+            }
+            Thread.sleep(time);
+        }
+
+        private synchronized boolean leaveRunning() throws InterruptedException {
+            if (!running.equals(slots)) {
+                return true;
+            }
+            if (!throttled.acquire(user, Duration.ZERO)) {
+                return false;
+            }
+            running.release(user);
+            slots = throttled;
+            return true;
+        }
+
+        @Override
+        public synchronized void close() {
+            if (slots != null) {
+                slots.release(user);
+                slots = null;
+            }
+        }
+    }
+}
