@@ -128,7 +128,8 @@ public record ClientConfig(
      * With the TLS and the login of a Kafka client's properties, such as the {@code client.properties} or {@code kcat.conf} of
      * {@code gokafka secure init}. The file's other settings are not used.
      *
-     * @throws ConfigException when the file, or one that it names, cannot be used
+     * @throws ConfigException when the file, or one that it names, cannot be used. The cause is an {@link OperationTimeoutException} when an
+     *     OAuth provider has stayed unavailable for {@code sasl.login.retry.backoff.max.ms}
      */
     public ClientConfig withSecurityOf(Path properties) {
         return KafkaProperties.read(properties)

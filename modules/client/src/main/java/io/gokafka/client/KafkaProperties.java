@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -32,10 +31,14 @@ record KafkaProperties(Path file, Properties values) {
             "\\s*(sasl\\.(username|password|oauthbearer\\.client\\.(id|secret))|(ssl|https)\\.(ca|certificate|key)\\.location)\\s*=");
     private static final Pattern KEY_PASSWORD = Pattern.compile("\\s*ssl\\.key(store)?\\.password\\s*=");
 
+    private static final Pattern JAAS_OPTION =
+            Pattern.compile("(?<![\\w.])([\\w.]++)\\s*+=\\s*(?:([\"'])((?:\\\\.|(?!\\2).)*+)\\2|([^\\s;]+))");
+
     static KafkaProperties read(Path file) {
         Properties values = new Properties();
         try {
-            values.load(new StringReader(withJavaEscapes(text(file))));
+            values.load(new StringReader(withJavaEscapes(
+                    text(file).lines().map(ValueSlips::withBareKey).collect(Collectors.joining("\n")))));
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException(file + " is no file of properties: " + e.getMessage());
         }
@@ -132,7 +135,7 @@ record KafkaProperties(Path file, Properties values) {
                 place.startsWith("file:")
                         ? () -> new RenewedToken.Token(
                                 contentOf(place.substring("file:".length())), RenewedToken.USUAL_LIFETIME)
-                        : new TokenEndpoint(this, place)::fetch));
+                        : new TokenEndpoint(this, place, System::nanoTime)::fetch));
     }
 
     /** The text of a file that a setting names. */
@@ -159,13 +162,19 @@ record KafkaProperties(Path file, Properties values) {
     }
 
     Optional<String> findOption(String name) {
-        Matcher options = Pattern.compile("(?<!\\w)(\\w++)\\s*+=\\s*(?:([\"'])((?:\\\\.|(?!\\2).)*+)\\2|([^\\s;]+))")
-                .matcher(get("sasl.jaas.config").orElse(""));
-        return options.results()
-                .filter(found -> found.group(1).equals(name))
-                .findFirst()
-                .map(found ->
-                        found.group(3) == null ? found.group(4) : found.group(3).replaceAll("\\\\(.)", "$1"));
+        return Optional.ofNullable(options().values().getProperty(name));
+    }
+
+    /** The options in {@code sasl.jaas.config}. The options {@code ssl.*} are for the OAuth provider. */
+    KafkaProperties options() {
+        Properties options = new Properties();
+        JAAS_OPTION
+                .matcher(get("sasl.jaas.config").orElse(""))
+                .results()
+                .forEach(found -> options.putIfAbsent(
+                        found.group(1),
+                        found.group(3) == null ? found.group(4) : found.group(3).replaceAll("\\\\(.)", "$1")));
+        return new KafkaProperties(file, options);
     }
 
     private Optional<KeyFile> inline(String key, String password) {

@@ -8,15 +8,28 @@ public final class ValueSlips {
     private static final Pattern QUOTED = Pattern.compile("(?s)[\"'\u201c\u201e\u2018].*[\"'\u201c\u201d\u2019]");
     private static final Pattern COMMENT = Pattern.compile("\\s(#|//|;)");
 
+    private static final Pattern SPACED_KEY =
+            Pattern.compile("^(?=[^=]*[^\\p{ASCII}])[\\h\\u200B]*+([\\w.-]++)[\\h\\u200B]*+=");
+
     private ValueSlips() {}
 
     /** Advice for people, if the value has quotes around it or what looks like a comment behind it. */
     public static Optional<String> advice(String value) {
-        if (QUOTED.matcher(value).matches()) {
-            return Optional.of("the quotes are part of the value, so write it without them");
-        }
-        return COMMENT.matcher(value).find()
-                ? Optional.of("a comment behind a value is part of the value, so put it on a line of its own")
+        return quotes(value)
+                .or(() -> COMMENT.matcher(value).find()
+                        ? Optional.of("a comment behind a value is part of the value, so put it on a line of its own")
+                        : Optional.empty());
+    }
+
+    /** Advice for people, if the value has quotes around it. The advice does not repeat the value, which may be a password. */
+    public static Optional<String> quotes(String value) {
+        return QUOTED.matcher(value).matches()
+                ? Optional.of("the quotes are part of the value, so write it without them")
                 : Optional.empty();
+    }
+
+    /** A line {@code key=value} without the no-break and zero-width spaces around the key that a web page leaves. Other lines stay as they are. */
+    public static String withBareKey(String line) {
+        return SPACED_KEY.matcher(line).replaceFirst("$1=");
     }
 }

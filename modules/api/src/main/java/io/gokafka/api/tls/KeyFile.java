@@ -3,6 +3,7 @@ package io.gokafka.api.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ValueSlips;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -206,8 +207,9 @@ public final class KeyFile {
             }
             return PrivateKeys.decrypted(block, password);
         } catch (UnrecoverableKeyException _) {
-            throw new ConfigException("the key in " + source + " is encrypted, and its password is missing or wrong;"
-                    + " give the password, or decrypt the key by: openssl pkcs8 -topk8 -nocrypt -in " + source
+            throw new ConfigException("the key in " + source + " is encrypted, and its password is missing or wrong"
+                    + ValueSlips.quotes(password).map("; "::concat).orElse("")
+                    + "; give the password, or decrypt the key by: openssl pkcs8 -topk8 -nocrypt -in " + source
                     + " -out plain.key");
         } catch (NoSuchAlgorithmException e) {
             throw new ConfigException(source + " cannot be read: " + e.getMessage()

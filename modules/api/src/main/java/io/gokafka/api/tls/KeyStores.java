@@ -1,6 +1,7 @@
 package io.gokafka.api.tls;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.ValueSlips;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,6 +42,9 @@ final class KeyStores {
             throw new ConfigException(source
                     + (e.getCause() instanceof UnrecoverableKeyException
                             ? " is a key store, and its password is missing or wrong"
+                                    + ValueSlips.quotes(password)
+                                            .map("; "::concat)
+                                            .orElse("")
                             : " is a key store that cannot be read (" + e.getMessage() + "); " + toPem()));
         }
     }

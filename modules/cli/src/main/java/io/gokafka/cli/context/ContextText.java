@@ -2,6 +2,7 @@ package io.gokafka.cli.context;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.TextLine;
+import io.gokafka.api.config.ValueSlips;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +28,9 @@ public final class ContextText {
                 Matcher.quoteReplacement(Path.of("").toAbsolutePath().toString().replace('\\', '/') + "/");
         StringBuilder text = new StringBuilder();
         for (TextLine line : properties.isPresent() ? TextLine.readAll(properties.get()) : List.<TextLine>of()) {
-            if (!ADDRESSES.matcher(line.text()).matches()) {
-                text.append(FILE.matcher(line.text()).replaceAll("$1" + here)).append('\n');
+            String setting = ValueSlips.withBareKey(line.text());
+            if (!ADDRESSES.matcher(setting).matches()) {
+                text.append(FILE.matcher(setting).replaceAll("$1" + here)).append('\n');
             }
         }
         return text + "\nbootstrap.servers="

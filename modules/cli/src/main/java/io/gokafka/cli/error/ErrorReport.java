@@ -32,6 +32,8 @@ public record ErrorReport(String message, ExitCode exitCode, boolean isDefect) {
             case CliException e -> report(e.getMessage(), e.exitCode());
             case RequestException e -> report(e.getMessage(), exitCode(e.code()));
             case OperationTimeoutException e -> report(e.getMessage(), ExitCode.UNREACHABLE);
+            case ConfigException e
+            when e.getCause() instanceof OperationTimeoutException -> report(e.getMessage(), ExitCode.UNREACHABLE);
             case ConfigException e -> report(e.getMessage(), ExitCode.USAGE);
             case SchemaException e -> report(e.getMessage(), ExitCode.FAILED);
             case StorageException e -> report(e.getMessage(), ExitCode.FAILED);

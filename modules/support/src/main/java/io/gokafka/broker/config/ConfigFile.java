@@ -2,6 +2,7 @@ package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.TextLine;
+import io.gokafka.api.config.ValueSlips;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ final class ConfigFile {
     }
 
     private void accept(TextLine read) {
-        String line = read.text().strip();
+        String line = ValueSlips.withBareKey(read.text()).strip();
         int number = read.number();
         if (read.isLatin1() || line.contains("\0")) {
             throw new ConfigException(at(number) + " is not UTF-8 text; save the file in that encoding");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.TextLine;
+import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.ScramCredential;
@@ -171,7 +172,7 @@ public final class Users {
     Session login(String name, String password, String host) {
         Password stored = password(name);
         ScramCredential credential =
-                fitting(stored.newest(), password, List.of(host, name)).orElseThrow(() -> wrong(name));
+                fitting(stored.newest(), password, List.of(host, name)).orElseThrow(() -> wrong(name, password));
         PasswordSession session = session(name, credential, stored);
         session.learn(password);
         if (!password(name).equals(stored)) {
@@ -202,6 +203,15 @@ public final class Users {
         return new Refusal(
                 "the user's name or the password is wrong",
                 credentials(name).isEmpty() ? "there is no such user" : "wrong password");
+    }
+
+    /** The advice depends only on what the client has sent. */
+    private Refusal wrong(String name, String password) {
+        Refusal refusal = wrong(name);
+        return ValueSlips.quotes(password)
+                .or(() -> ValueSlips.quotes(name))
+                .map(advice -> new Refusal(refusal.getMessage() + "; " + advice, refusal.reason()))
+                .orElse(refusal);
     }
 
     private PasswordSession session(String name, ScramCredential credential, Password stored) {
