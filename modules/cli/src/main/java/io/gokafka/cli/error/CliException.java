@@ -23,6 +23,11 @@ public final class CliException extends RuntimeException {
         return new CliException(ExitCode.FAILED, message, null);
     }
 
+    /** The cluster differs from a file in a way that {@code apply} cannot change. */
+    public static CliException drift(String message) {
+        return new CliException(ExitCode.DRIFT, message, null);
+    }
+
     /** It was tried, and failed. */
     public static CliException failed(String message, Throwable cause) {
         return new CliException(ExitCode.FAILED, message, cause);

@@ -6,6 +6,7 @@ public enum ExitCode {
     FAILED(1, "it was tried, and failed; or a broker stopped by a fault"),
     USAGE(2, "the command line or the configuration is wrong; nothing was tried"),
     UNREACHABLE(3, "no broker answered in time; or a new one found no cluster to join"),
+    DRIFT(4, "the cluster differs from the file of 'apply --detailed-exit-code'"),
     INTERRUPTED(130, "stopped by Ctrl-C (143: by SIGTERM)");
 
     private final int code;

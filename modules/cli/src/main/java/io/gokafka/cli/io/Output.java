@@ -16,6 +16,7 @@ public final class Output {
     private static final int BUFFER_BYTES = 128 << 10;
 
     private final OutputStream out;
+    private boolean hasLostReader;
 
     /** Output to a stream that is not buffered. */
     public Output(OutputStream out) {
@@ -51,8 +52,11 @@ public final class Output {
         octet('\n');
     }
 
-    /** Hands everything to the reader. */
+    /** Hands everything to the reader. Does nothing after a {@link BrokenPipeException}, so a command that goes on keeps its exit code. */
     public void flush() {
+        if (hasLostReader) {
+            return;
+        }
         try {
             out.flush();
         } catch (IOException e) {
@@ -60,9 +64,10 @@ public final class Output {
         }
     }
 
-    private static RuntimeException failure(IOException e) {
+    private RuntimeException failure(IOException e) {
         String reason = String.valueOf(e.getMessage());
         if (StandardStreams.isBrokenPipe(reason)) {
+            hasLostReader = true;
             return new BrokenPipeException(e);
         }
         return CliException.failed("cannot write to standard output: " + reason, e);

@@ -158,9 +158,7 @@ final class AccessReader {
             quota.find(type.key())
                     .ifPresent(limit -> limits.put(type, limit.place().parsed(() -> limit(type, limit.text()))));
         }
-        if (limits.isEmpty()) {
-            throw quota.place().mistake("a quota needs one of " + String.join(", ", LIMITS));
-        }
+
         Manifest.Quota earlier = quotas.put(entity, new Manifest.Quota(quota.place(), entity, limits));
         if (earlier != null) {
             throw quota.place()

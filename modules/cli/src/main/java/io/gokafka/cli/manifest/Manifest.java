@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What a file declares, in the file's order. What a part leaves empty stays as the cluster has it. */
-public record Manifest(List<Topic> topics, List<Queue> queues, List<User> users, List<Quota> quotas) {
+public record Manifest(
+        Optional<TargetCluster> target, List<Topic> topics, List<Queue> queues, List<User> users, List<Quota> quotas) {
     /** A topic with its own settings. */
     public record Topic(
             Place place,

@@ -34,11 +34,13 @@ public final class ManifestReader {
 
     /** The same for a stream that stands for a file. */
     public static Manifest read(Path file, InputStream in) throws IOException {
-        Yaml root = YamlReader.read(file.toString(), in).only(List.of("topics", "queues", "users", "quotas"));
+        Yaml root =
+                YamlReader.read(file.toString(), in).only(List.of("cluster", "topics", "queues", "users", "quotas"));
         if (root instanceof Yaml.Nothing) {
             throw root.place().mistake("the file is empty; it takes the keys topics, queues, users and quotas");
         }
         return new Manifest(
+                root.find("cluster").map(TargetCluster::read),
                 topics(root.section("topics")),
                 root.section("queues").entries().stream()
                         .map(ManifestReader::queue)

@@ -45,6 +45,7 @@ public final class ManifestWriter {
     /** The parts have the order of the manifest. */
     public static String write(Manifest manifest) {
         Map<String, Object> root = new LinkedHashMap<>();
+        manifest.target().ifPresent(target -> root.put("cluster", target.allowed()));
         root.put("topics", byName(manifest.topics(), Manifest.Topic::name, ManifestWriter::topic));
         root.put("queues", byName(manifest.queues(), Manifest.Queue::name, ManifestWriter::queue));
         root.put("users", byName(manifest.users(), Manifest.User::name, ManifestWriter::user));

@@ -25,7 +25,7 @@ sealed interface Yaml {
         }
         throw place().mistake(
                         this instanceof Nothing
-                                ? "the value is missing; an empty value is written \"\""
+                                ? "the value is missing; an empty value is written \"\", and the word null is written \"null\""
                                 : "a single value is needed here, and no list or map");
     }
 

@@ -9,11 +9,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.AliasEvent;
@@ -37,6 +39,15 @@ final class YamlReader {
 
     /** An alias counts as all the values that it stands for. */
     static final int MAX_VALUES = 1_000_000;
+
+    private static final Pattern NULL = Pattern.compile("|~|null|Null|NULL");
+
+    /** A no-break or zero-width space where YAML needs a blank. Text that is copied from a web page has such spaces. */
+    private static final Pattern FALSE_BLANK =
+            Pattern.compile("(?:^|[-:,\\[{]) *+[\\p{Zs}\\u200B&&[^ ]]|[\\p{Zs}\\u200B&&[^ ]] *+(?::|$)");
+
+    private static final String FALSE_BLANK_ADVICE =
+            "the line has a no-break space or a similar character, which is no blank in YAML; type the line's blanks again";
 
     private record Anchored(Yaml value, int size) {}
 
@@ -66,6 +77,7 @@ final class YamlReader {
         try {
             return new YamlReader(file, text).document();
         } catch (MarkedYamlEngineException e) {
+            refuseFalseBlanks(text, place(file, e.getProblemMark()));
             throw place(file, e.getProblemMark())
                     .mistake("this is no valid YAML: " + e.getProblem()
                             + e.getContextMark()
@@ -81,6 +93,17 @@ final class YamlReader {
             throw new Place(file, line).mistake("YAML allows no control characters");
         } catch (YamlEngineException e) {
             throw CliException.usage(file + " is no valid YAML: " + e.getMessage());
+        }
+    }
+
+    /** The parser notices such a space only at the next key, and does not name the cause. */
+    private static void refuseFalseBlanks(String text, Place problem) {
+        Iterator<String> lines = text.lines().limit(problem.line()).iterator();
+        for (int number = 1; lines.hasNext(); number++) {
+            String syntax = lines.next().replaceAll("\"[^\"]*+\"|'[^']*+'|#.*", "x");
+            if (FALSE_BLANK.matcher(syntax).find()) {
+                throw new Place(problem.file(), number).mistake(FALSE_BLANK_ADVICE);
+            }
         }
     }
 
@@ -141,7 +164,11 @@ final class YamlReader {
         if (scalar.getTag().filter(tag -> tag.startsWith("!")).isPresent()) {
             throw place.mistake("tags such as " + scalar.getTag().get() + " are not supported; write the value itself");
         }
-        return scalar.isPlain() && scalar.getValue().matches("|~")
+        if (scalar.isPlain() && FALSE_BLANK.matcher(scalar.getValue()).find()) {
+            throw place.mistake(FALSE_BLANK_ADVICE);
+        }
+        boolean mayBeNull = scalar.getTag().map(tag -> tag.endsWith(":null")).orElse(scalar.isPlain());
+        return mayBeNull && NULL.matcher(scalar.getValue()).matches()
                 ? new Yaml.Nothing(place)
                 : new Yaml.Text(place, scalar.getValue());
     }
@@ -158,7 +185,7 @@ final class YamlReader {
     private Yaml mapping(Place place, int depth) {
         SequencedMap<String, Yaml.Entry> entries = new LinkedHashMap<>();
         while (!parser.checkEvent(Event.ID.MappingEnd)) {
-            Yaml key = value(depth + 1);
+            Yaml key = key(depth + 1);
             Yaml.Entry earlier = entries.put(key.text(), new Yaml.Entry(key.place(), key.text(), value(depth + 1)));
             if (earlier != null) {
                 throw key.place()
@@ -172,6 +199,15 @@ final class YamlReader {
                 .flatMap(map -> map.entries().stream())
                 .forEach(entry -> entries.putIfAbsent(entry.key(), entry));
         return new Yaml.Mapping(place, entries);
+    }
+
+    /** A key is a name, so a topic may be called null. */
+    private Yaml key(int depth) {
+        Event event = parser.peekEvent();
+        Yaml key = value(depth);
+        return event instanceof ScalarEvent scalar && scalar.getValue().equalsIgnoreCase("null")
+                ? new Yaml.Text(key.place(), scalar.getValue())
+                : key;
     }
 
     private static Place place(String file, Optional<Mark> mark) {

@@ -1,5 +1,6 @@
 package io.gokafka.cli.io;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -16,6 +17,13 @@ class OutputTest {
     }
 
     @Test
+    void readerThatHasLeftIsReportedOnce() {
+        Output output = failing("Broken pipe");
+        assertThrows(BrokenPipeException.class, output::flush);
+        assertDoesNotThrow(output::flush);
+    }
+
+    @Test
     void fullDiskIsAFailure() {
         CliException failure = assertThrows(CliException.class, () -> written("No space left on device"));
 
@@ -24,6 +32,10 @@ class OutputTest {
     }
 
     private static void written(String problem) {
+        failing(problem).flush();
+    }
+
+    private static Output failing(String problem) {
         Output output = new Output(new OutputStream() {
             @Override
             public void write(int octet) throws IOException {
@@ -31,6 +43,6 @@ class OutputTest {
             }
         });
         output.line("text");
-        output.flush();
+        return output;
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ManifestTest {
     private static final String CLEAN = """
@@ -40,6 +41,31 @@ final class ManifestTest {
     }
 
     @Test
+    void nullIsNoValueButMayBeAName() throws IOException {
+        assertEquals(
+                read("{topics: {a: , b: {config: }}, queues: {q: }}"),
+                read("{topics: {a: null, b: {config: NULL}}, queues: {q: {topic: null}}, users: !!null ''}"));
+        Manifest named = read("{topics: {null: }, queues: {q: {topic: ['null', !!str Null]}}}");
+        assertEquals("null", named.topics().getFirst().name());
+        assertEquals(List.of("null", "Null"), named.queues().getFirst().topics());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "topics:_\n  a: {}",
+                "topics_: {}",
+                "topics: {a:_{}}",
+                "topics: {a: {partitions:_3}}",
+                "__a: {}",
+                "users: {ann_: }"
+            })
+    void aNoBreakSpaceIsNamed(String text) {
+        String message = refusal(("# note:_\n" + text).replace('_', '\u00a0'));
+        assertTrue(message.contains("line 2: the line has a no-break space"), message);
+    }
+
+    @Test
     void whatIsWrittenIsReadBack() throws IOException {
         String written = ManifestWriter.write(read(CLEAN));
         assertTrue(written.contains("\"007\":") && written.contains("\"no\":"), written);
@@ -54,6 +80,8 @@ final class ManifestTest {
             topics: {a.b: , a_b: }                                   | differs from topic
             topics: {a: {config: {retention.ms: 6M}}}                | minutes or months
             topics: {a: {config: {cleanup.policy: }}}                | the value is missing
+            cluster: null                                            | is empty
+            cluster: ""                                              | is empty
             topics: [a, b]                                           | NAME: ...
             topics: {a: {partitions: 1]                              | no valid YAML
             users: {a: {password: x}}                                | password-file

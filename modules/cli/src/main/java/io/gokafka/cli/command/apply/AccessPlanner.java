@@ -1,103 +1,66 @@
 package io.gokafka.cli.command.apply;
 
+import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.AlterAcls;
-import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
-import io.gokafka.api.security.QuotaEntity;
-import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.cli.command.security.UsersPasswordCommand;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.manifest.Manifest;
-import io.gokafka.cli.manifest.ManifestWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Plans the users, ACLs and quotas of a file. At no step does a user have a right that the user lacks both before and after the run. */
-record AccessPlanner(LiveState live, ApplyOptions options, Consumer<String> warnings) {
+/** Plans the users and ACLs of a file. At no step does a user have a right that the user lacks both before and after the run. */
+record AccessPlanner(PlanContext context) {
     private static final int ACLS_AT_ONCE = 1000;
 
-    List<Step> quotas(List<Manifest.Quota> wanted) {
-        if (wanted.isEmpty()) {
-            return List.of();
-        }
-        Map<QuotaEntity, Map<QuotaType, Double>> all =
-                Step.checked(wanted.getFirst().place(), live.client().access()::quotas);
-        return wanted.stream()
-                .flatMap(quota -> quota(quota, all.getOrDefault(quota.entity(), Map.of())).stream())
-                .toList();
-    }
-
-    private Optional<Step> quota(Manifest.Quota quota, Map<QuotaType, Double> now) {
-        if (now.entrySet().containsAll(quota.limits().entrySet())) {
-            return Optional.empty();
-        }
-        var _ = Step.checked(
-                quota.place(),
-                () -> live.client().ask(new AlterQuotas(quota.entity(), quota.limits(), List.of(), true)));
-        List<String> lines = new ArrayList<>(List.of((now.isEmpty() ? "+" : "~") + " quotas of " + quota.entity()));
-        quota.limits().forEach((type, limit) -> {
-            Double before = now.get(type);
-            if (!limit.equals(before)) {
-                lines.add(
-                        "    " + type.key() + ": " + (before == null ? "" : ManifestWriter.limit(type, before) + " -> ")
-                                + ManifestWriter.limit(type, limit));
-            }
-        });
-        return Optional.of(new Step(
-                quota.place(),
-                lines,
-                () -> live.client().access().alterQuotas(quota.entity(), quota.limits(), List.of())));
-    }
-
     /** Passwords come last: a new user's denials must stand before the first login, and a new password ends the caller's own session. */
-    List<Step> users(List<Manifest.User> users) {
+    List<Step> plan(List<Manifest.User> users) {
         List<Step> steps = new ArrayList<>(acls(users.stream()
-                .filter(user -> options.prunes() || !user.acls().isEmpty())
+                .filter(user -> context.options().prunes() || !user.acls().isEmpty())
                 .toList()));
         List<Manifest.User> withPassword = users.stream()
                 .filter(user -> user.hasPassword() || user.passwordFile().isPresent())
                 .toList();
         if (!withPassword.isEmpty()) {
-            Set<String> existing = Step.checked(withPassword.getFirst().place(), live::usersWithPassword);
+            Set<String> existing = Step.checked(withPassword.getFirst().place(), context.live()::usersWithPassword);
             withPassword.stream()
                     .sorted(Comparator.comparing(user -> existing.contains(user.name())))
                     .forEach(user ->
                             password(user, existing.contains(user.name())).ifPresent(steps::add));
         }
-        if (!steps.isEmpty()) {
-            // These requests have no trial run. An empty change shows whether the caller has their right.
-            var _ = Step.checked(
-                    steps.getFirst().place(), () -> live.client().ask(new AlterAcls(List.of(), List.of())));
-        }
-        return steps;
+        // These requests have no trial run. An empty change shows whether the caller has their right.
+        return context.validated(new AlterAcls(List.of(), List.of()), steps);
     }
 
     private List<Step> acls(List<Manifest.User> users) {
-        if (users.isEmpty()) {
-            return List.of();
-        }
-        Map<String, List<Acl>> all = Step.checked(users.getFirst().place(), live::acls);
+        Map<String, List<Acl>> all = users.isEmpty()
+                ? context.unlisted("ACLs", context.live()::acls)
+                : Step.checked(users.getFirst().place(), context.live()::acls);
+        Set<String> others = new HashSet<>(all.keySet());
+        users.forEach(user -> others.remove(user.name()));
+        context.keepsOthers("ACLs", others);
         Function<Manifest.User, Stream<Acl>> missing =
                 user -> without(user.acls(), all.getOrDefault(user.name(), List.of()));
-        Function<Manifest.User, Stream<Acl>> further = user ->
-                options.prunes() ? without(all.getOrDefault(user.name(), List.of()), user.acls()) : Stream.empty();
+        Function<Manifest.User, Stream<Acl>> further = user -> context.options().prunes()
+                ? without(all.getOrDefault(user.name(), List.of()), user.acls())
+                : Stream.empty();
         List<Step> steps = new ArrayList<>();
         users.forEach(user ->
                 batches(missing.apply(user).filter(acl -> !acl.allows())).forEach(acls -> steps.add(add(user, acls))));
@@ -127,14 +90,19 @@ record AccessPlanner(LiveState live, ApplyOptions options, Consumer<String> warn
                         .map(acl -> "the ACL '" + acl + "' can lock an administrator out")
                         .toList(),
                 List.of(),
-                () -> live.client().access().addRules(acls));
+                () -> context.client().access().addRules(acls));
     }
 
     private Step remove(Manifest.User user, List<Acl> acls) {
         return new Step(
                 user.place(),
                 acls.stream().map(acl -> "- " + acl).toList(),
-                () -> live.client()
+                acls.stream()
+                        .filter(acl -> !acl.allows())
+                        .map(acl -> "removing the ACL '" + acl + "' can open access")
+                        .toList(),
+                List.of(),
+                () -> context.client()
                         .access()
                         .removeRules(acls.stream().map(AclFilter::of).toList()));
     }
@@ -142,8 +110,9 @@ record AccessPlanner(LiveState live, ApplyOptions options, Consumer<String> warn
     /** A client does not know the user name of its certificate or token, so each administrator counts as the caller. */
     private boolean mayBePruned(Acl grant) {
         if (governsAcls(grant)) {
-            warnings.accept("--prune keeps the ACL '" + grant
-                    + "', so that no administrator is locked out; 'gokafka acls remove' removes the ACL");
+            context.remarks()
+                    .remains("--prune keeps the ACL '" + grant
+                            + "', so that no administrator is locked out; 'gokafka acls remove' removes the ACL");
         }
         return !governsAcls(grant);
     }
@@ -154,22 +123,30 @@ record AccessPlanner(LiveState live, ApplyOptions options, Consumer<String> warn
 
     private Optional<Step> password(Manifest.User user, boolean exists) {
         if (user.passwordFile().isEmpty() && !exists) {
-            warnings.accept(user.place() + ": user " + user.name()
-                    + " has no password in this cluster; add password-file, or run 'gokafka users create'");
+            context.remarks()
+                    .remains(user.place() + ": user " + user.name()
+                            + " has no password in this cluster; add password-file, or run 'gokafka users create'");
+        }
+        if (user.passwordFile().isPresent() && exists && !context.options().setsPasswords()) {
+            context.remarks()
+                    .cannotCheck(user.place() + ": the password of user " + user.name()
+                            + " cannot be compared; --set-passwords sets the file's password");
         }
         return user.passwordFile()
-                .filter(_ -> !exists || options.setsPasswords())
+                .filter(_ -> !exists || context.options().setsPasswords())
                 .map(file -> {
                     String password = Step.checked(user.place(), () -> read(file));
+                    ValueSlips.quotes(password)
+                            .ifPresent(advice -> context.remarks().warn(file + ": " + advice));
                     return exists
                             ? new Step(
                                     user.place(),
                                     List.of("~ password of user " + user.name()),
-                                    () -> live.client().access().changePassword(user.name(), password))
+                                    () -> context.client().access().changePassword(user.name(), password))
                             : new Step(
                                     user.place(),
                                     List.of("+ user " + user.name()),
-                                    () -> live.client().access().createUser(user.name(), password));
+                                    () -> context.client().access().createUser(user.name(), password));
                 });
     }
 

@@ -1,6 +1,5 @@
 package io.gokafka.cli.command.apply;
 
-import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.RequestException;
@@ -14,7 +13,6 @@ import io.gokafka.cli.command.shared.PreviewViews;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.io.BrokenPipeException;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.ManifestReader;
 import io.gokafka.cli.text.Amounts;
@@ -53,12 +51,6 @@ import java.util.function.Consumer;
 public final class ApplyCommand extends ClientCommand {
     private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(30);
 
-    @Parameter(names = "--dry-run", order = 1, description = "Only show the differences")
-    private boolean dryRun;
-
-    @Parameter(names = "--check", order = 2, description = "The same, with exit code 1 when the cluster differs")
-    private boolean checks;
-
     @ParametersDelegate
     private final ApplyOptions options = new ApplyOptions();
 
@@ -86,60 +78,69 @@ public final class ApplyCommand extends ClientCommand {
     }
 
     private ExitCode apply(Manifest manifest, Invocation invocation) throws InterruptedException {
-        Consumer<String> warnings = text -> invocation.err().println("warning: " + Texts.printable(text));
+        Remarks remarks = new Remarks(text -> invocation.err().println("warning: " + Texts.printable(text)));
         try (GokafkaClient client = connection.connect(invocation, USUAL_TIMEOUT)) {
-            boolean onlyShows = dryRun || checks;
-            List<Step> steps = new Planner(client, options, warnings)
+            List<Step> steps = new Planner(client, options, remarks)
                     .plan(
                             manifest,
-                            onlyShows ? Duration.ZERO : connection.timeout().orElse(USUAL_TIMEOUT));
+                            options.onlyShows()
+                                    ? Duration.ZERO
+                                    : connection.timeout().orElse(USUAL_TIMEOUT));
             String cluster = connection.label(invocation, client);
+            String changes = Amounts.plural(steps.size(), "change");
             List<DeletionRisk> risks =
                     steps.stream().flatMap(step -> step.risks().stream()).toList();
-            List<String> objections = options.forces()
-                    ? List.of()
-                    : steps.stream()
-                            .flatMap(step -> step.objections().stream().map(why -> step.place() + ": " + why))
-                            .toList();
+            ApplyReport report = new ApplyReport(invocation.out(), output, steps, objections(steps), remarks);
             if (steps.isEmpty()) {
-                summarise(invocation, cluster + " matches the file; nothing was changed", steps, objections, false);
-                return ExitCode.OK;
-            }
-            if (onlyShows || !objections.isEmpty()) {
-                steps.forEach(step -> print(invocation, step));
-                summarise(
-                        invocation,
-                        Amounts.plural(steps.size(), "change") + " for " + cluster + "; "
-                                + PreviewViews.dryRun(new ClientAccess(client).lossOf(risks)),
-                        steps,
-                        objections,
+                report.summarise(
+                        cluster + " matches the file" + (remarks.isEmpty() ? "" : ", except for what the warnings name")
+                                + "; nothing was changed",
                         false);
-                objections.forEach(why ->
-                        invocation.err().println("gokafka: needs 'gokafka apply --force': " + Texts.printable(why)));
-                if (!onlyShows) {
-                    throw CliException.failed(
-                            "the file was not applied; correct the file, or run 'gokafka apply' with --force");
-                }
-                return checks ? ExitCode.FAILED : ExitCode.OK;
+            } else if (options.onlyShows() || !report.objections().isEmpty()) {
+                return show(
+                        invocation,
+                        report,
+                        changes + " for " + cluster + "; "
+                                + PreviewViews.dryRun(new ClientAccess(client).lossOf(risks)));
+            } else {
+                confirmation.askIfLossy(
+                        invocation,
+                        client,
+                        risks,
+                        steps.stream()
+                                .filter(step -> !step.risks().isEmpty())
+                                .flatMap(step -> step.lines().stream())
+                                .toList());
+                carryOut(steps, report::print);
+                report.summarise("made " + changes + " in " + cluster, true);
             }
-            confirmation.askIfLossy(
-                    invocation,
-                    client,
-                    risks,
-                    lines(steps.stream().filter(step -> !step.risks().isEmpty()).toList()));
-            carryOut(invocation, steps);
-            summarise(
-                    invocation,
-                    "made " + Amounts.plural(steps.size(), "change") + " in " + cluster,
-                    steps,
-                    objections,
-                    true);
         }
         return ExitCode.OK;
     }
 
+    private List<String> objections(List<Step> steps) {
+        return options.forces()
+                ? List.of()
+                : steps.stream()
+                        .flatMap(step -> step.objections().stream().map(why -> step.place() + ": " + why))
+                        .toList();
+    }
+
+    private ExitCode show(Invocation invocation, ApplyReport report, String summary) {
+        report.steps().forEach(report::print);
+        report.summarise(summary, false);
+        report.objections()
+                .forEach(why ->
+                        invocation.err().println("gokafka: needs 'gokafka apply --force': " + Texts.printable(why)));
+        if (!options.onlyShows()) {
+            throw CliException.failed(
+                    "the file was not applied; correct the file, or run 'gokafka apply' with --force");
+        }
+        return options.driftCode();
+    }
+
     /** A step is printed when it is done, so the output of a killed run is true too. */
-    private void carryOut(Invocation invocation, List<Step> steps) {
+    private static void carryOut(List<Step> steps, Consumer<Step> onDone) {
         for (int done = 0; done < steps.size(); done++) {
             Step step = steps.get(done);
             try {
@@ -152,37 +153,7 @@ public final class ApplyCommand extends ClientCommand {
                                 + Amounts.plural(steps.size(), "change") + " made; run the command again for the rest",
                         e);
             }
-            try {
-                print(invocation, step);
-            } catch (BrokenPipeException _) {
-                // A reader such as "head" must not end the run with success halfway.
-            }
+            onDone.accept(step);
         }
-    }
-
-    private void print(Invocation invocation, Step step) {
-        if (!output.isJson()) {
-            step.lines().forEach(line -> invocation.out().line(Texts.printable(line)));
-            invocation.out().flush();
-        }
-    }
-
-    private void summarise(
-            Invocation invocation, String text, List<Step> steps, List<String> objections, boolean hasChanged) {
-        output.showLine(
-                invocation.out(),
-                text,
-                json -> json.object()
-                        .name("changed")
-                        .value(hasChanged)
-                        .field("changes", steps.size())
-                        .strings("diff", lines(steps))
-                        .strings("needsForce", objections)
-                        .endObject());
-        invocation.out().flush();
-    }
-
-    private static List<String> lines(List<Step> steps) {
-        return steps.stream().flatMap(step -> step.lines().stream()).toList();
     }
 }

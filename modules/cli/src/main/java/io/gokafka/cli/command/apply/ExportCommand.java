@@ -8,6 +8,7 @@ import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
+import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.command.shared.Declaration;
@@ -62,7 +63,8 @@ public final class ExportCommand implements Command {
             invocation
                     .out()
                     .text(ManifestWriter.write(new Manifest(
-                            part("topics", () -> topics(live)),
+                            Optional.empty(),
+                            part("topics", () -> topics(live, invocation.err())),
                             part("queues", () -> queues(live, invocation.err())),
                             part("users", () -> users(live)),
                             part("quotas", () -> quotas(client)))));
@@ -86,16 +88,16 @@ public final class ExportCommand implements Command {
     }
 
     /** A topic that waits for further brokers has the default factor, which a cluster of this size would refuse if the file named it. */
-    private static List<Manifest.Topic> topics(LiveState live) {
+    private static List<Manifest.Topic> topics(LiveState live, PrintStream err) {
         int brokers = live.client().brokers().list().size();
-        return live.topics().values().stream()
-                .map(topic -> new Manifest.Topic(
+        return ClusterAccess.each(
+                live.topics().values(),
+                topic -> new Manifest.Topic(
                         NO_FILE,
                         topic.name(),
                         Optional.of(topic.partitions().size()),
                         Optional.of(topic.replicationFactor()).filter(factor -> factor <= brokers),
-                        withoutOwner(live.settingsOf(topic))))
-                .toList();
+                        withoutOwner(live.settingsOf(topic, doubt -> err.println("warning: " + doubt)))));
     }
 
     /** The user who applies the file becomes the owner of a schedule topic. */

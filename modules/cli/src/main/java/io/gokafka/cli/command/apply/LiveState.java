@@ -1,27 +1,30 @@
 package io.gokafka.cli.command.apply;
 
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeUsers;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
-import io.gokafka.broker.admin.SettingValues;
+import io.gokafka.broker.admin.ClusterAccess;
+import io.gokafka.broker.admin.OwnSettings;
+import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.client.GokafkaClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** What a cluster has, in the terms of a file. The topics are read once, by one request. Safe for use by several threads. */
 record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics) {
-    private static final String MAX_BYTES = "max.message.bytes";
-
-    /** The metadata shows no more than the limit that holds. */
-    private static final String LARGEST_BATCH = Integer.toString(32 << 20);
 
     static LiveState of(GokafkaClient client) {
         SortedMap<String, Metadata.Topic> topics = new TreeMap<>();
@@ -31,18 +34,34 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
         return new LiveState(client, topics);
     }
 
-    /** A topic's own settings, as the brokers describe values. */
-    Map<String, String> settingsOf(Metadata.Topic topic) {
-        if (LARGEST_BATCH.equals(topic.configs().get(MAX_BYTES))) {
-            return own(client.topics().settings(topic.name()), DescribeConfig.Source.TOPIC);
+    /** A topic's own settings, as the brokers describe values. {@code doubts} is told when some of the values may be inherited. */
+    Map<String, String> settingsOf(Metadata.Topic topic, Consumer<String> doubts) {
+        return OwnSettings.of(
+                new ClientAccess(client),
+                topic,
+                () -> doubts.accept("topic " + topic.name() + " may only inherit its "
+                        + OwnSettings.AMBIGUOUS.stream()
+                                .filter(topic.configs()::containsKey)
+                                .collect(Collectors.joining(" and "))
+                        + "; the right describe-configs on the topic shows which settings are the topic's own"));
+    }
+
+    /** Validates the creation of a topic that the list lacks. The list also lacks the topics that the user may not see, so such a topic throws. */
+    Optional<Metadata.Topic> validate(ClusterAccess cluster, CreateTopic trial) {
+        Optional<Metadata.Topic> created = cluster.validate(trial).map(CreateTopic.Result::topic);
+        if (created.isEmpty()) {
+            Failure failure = client.ask(new Metadata(List.of(trial.name()), false, false))
+                    .failures()
+                    .get(trial.name());
+            if (failure != null && failure.code() != ErrorCode.UNKNOWN_TOPIC) {
+                throw failure.toException();
+            }
         }
-        Map<String, String> settings = new TreeMap<>(topic.configs());
-        settings.replaceAll(SettingValues::ofTopic);
-        return settings;
+        return created;
     }
 
     Map<String, String> settingsOfGroup(String group) {
-        return own(client.groups().settings(group), DescribeConfig.Source.GROUP);
+        return OwnSettings.among(client.groups().settings(group), DescribeConfig.Source.GROUP);
     }
 
     Set<String> usersWithPassword() {
@@ -57,13 +76,5 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
                         .thenComparing(Acl::host)
                         .thenComparing(Acl::operation))
                 .collect(Collectors.groupingBy(acl -> acl.principal().substring(Acl.USER.length())));
-    }
-
-    private static Map<String, String> own(List<DescribeConfig.Entry> entries, DescribeConfig.Source source) {
-        Map<String, String> values = new TreeMap<>();
-        entries.stream()
-                .filter(each -> each.source() == source)
-                .forEach(each -> values.put(each.name(), each.value().orElse("").strip()));
-        return values;
     }
 }

@@ -2,36 +2,40 @@ package io.gokafka.cli.command.apply;
 
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Plans a whole file, and changes nothing. Throws {@link CliException} for the first part that the cluster would refuse. */
-record Planner(GokafkaClient client, ApplyOptions options, Consumer<String> warnings) {
+record Planner(GokafkaClient client, ApplyOptions options, Remarks remarks) {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     /** The steps in their order. Waits up to {@code patience} for the brokers that new topics need. */
     List<Step> plan(Manifest manifest, Duration patience) throws InterruptedException {
+        Metadata.Result cluster = client.brokers().cluster();
+        manifest.target().ifPresent(target -> target.check(cluster.clusterName(), cluster.clusterId()));
+        MajorityHint.of(cluster).ifPresent(cause -> remarks.cannotCheck("the compared state may be old: " + cause));
         LiveState live = LiveState.of(client);
-        new ScheduleTargets(manifest, live, warnings).check();
+        new ScheduleTargets(manifest, live, remarks::warn).check();
         int replicas = manifest.topics().stream()
                 .filter(topic -> !live.topics().containsKey(topic.name()))
                 .mapToInt(topic -> topic.replicationFactor().orElse(1))
                 .max()
                 .orElse(1);
         awaitBrokers(replicas, patience);
-        AccessPlanner access = new AccessPlanner(live, options, warnings);
+        PlanContext context = new PlanContext(live, options, remarks);
         List<Step> steps = Stream.of(
-                        new TopicPlanner(live, options.prunes()).plan(manifest.topics()),
-                        new QueuePlanner(live, manifest.topics(), warnings).plan(manifest.queues()),
-                        access.quotas(manifest.quotas()),
-                        access.users(manifest.users()))
+                        new TopicPlanner(context).plan(manifest.topics()),
+                        new QueuePlanner(context, manifest.topics()).plan(manifest.queues()),
+                        new QuotaPlanner(context).plan(manifest.quotas(), manifest.users()),
+                        new AccessPlanner(context).plan(manifest.users()))
                 .flatMap(List::stream)
                 .toList();
         if (!steps.isEmpty() && isRestoring()) {
@@ -48,8 +52,7 @@ record Planner(GokafkaClient client, ApplyOptions options, Consumer<String> warn
                 wanted > 1 && client.brokers().list().size() < wanted && System.nanoTime() - deadline < 0;
                 look++) {
             if (look == 0) {
-                warnings.accept(
-                        "the file needs " + wanted + " brokers; waiting for them for " + Amounts.span(patience));
+                remarks.warn("the file needs " + wanted + " brokers; waiting for them for " + Amounts.span(patience));
             }
             Thread.sleep(BETWEEN_LOOKS);
         }

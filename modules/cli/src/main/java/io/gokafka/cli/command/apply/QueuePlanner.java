@@ -1,6 +1,8 @@
 package io.gokafka.cli.command.apply;
 
 import io.gokafka.api.record.DeadLetter;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.admin.SettingValues;
@@ -12,11 +14,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Plans the queues of a file. The steps are those of {@code queues create}, and run after the steps of the topics. */
-record QueuePlanner(LiveState live, List<Manifest.Topic> declared, Consumer<String> warnings) {
+record QueuePlanner(PlanContext context, List<Manifest.Topic> declared) {
+    /** A queue of the file beside the group's own settings. */
+    private record Comparison(
+            Manifest.Queue queue, Map<String, String> own, QueueSetup.Checked setup, QueuePruning pruning) {
+        List<String> topics() {
+            return queue.topics().isEmpty() ? List.of(setup.topic()) : queue.topics();
+        }
+
+        /** The list of topics is written last, so an interrupted run leaves a difference here. */
+        List<String> added() {
+            return topics().stream()
+                    .filter(topic -> !QueueKeys.topicsIn(own).contains(topic))
+                    .toList();
+        }
+
+        boolean differs() {
+            return setup.isNew()
+                    || !added().isEmpty()
+                    || !pruning.changes().isEmpty()
+                    || !own.entrySet().containsAll(queue.settings().entrySet());
+        }
+
+        /** The last change of each setting. */
+        List<Change> changes() {
+            Map<String, Change> byName = new TreeMap<>();
+            Stream.concat(setup.allChanges().stream(), pruning.changes().stream())
+                    .forEach(change -> byName.put(change.name(), change));
+            return List.copyOf(byName.values());
+        }
+    }
+
     List<Step> plan(List<Manifest.Queue> queues) {
         return ClusterAccess.each(queues, queue -> Step.checked(queue.place(), () -> plan(queue))).stream()
                 .flatMap(Optional::stream)
@@ -24,58 +56,84 @@ record QueuePlanner(LiveState live, List<Manifest.Topic> declared, Consumer<Stri
     }
 
     private Optional<Step> plan(Manifest.Queue queue) {
-        Map<String, String> own = live.settingsOfGroup(queue.name());
-        QueueSetup.Checked checked = new QueueSetup(live.client(), queue.name())
+        Map<String, String> own = context.live().settingsOfGroup(queue.name());
+        QueueSetup.Checked checked = new QueueSetup(context.client(), queue.name())
                 .check(queue.topics().stream().findFirst(), queue.settings());
-        List<String> topics = queue.topics().isEmpty() ? List.of(checked.topic()) : queue.topics();
-        // The list of topics is written last, so an interrupted run leaves a difference here.
-        List<String> added = topics.stream()
-                .filter(topic -> !QueueKeys.topicsIn(own).contains(topic))
+        Map<String, String> afterSetup = new TreeMap<>(own);
+        checked.allChanges()
+                .forEach(change -> afterSetup.put(change.name(), change.value().orElseThrow()));
+        Comparison found = new Comparison(queue, own, checked, QueuePruning.of(context, queue, afterSetup));
+        List<String> missing = Stream.concat(found.topics().stream(), Stream.of(checked.letters()))
+                .filter(topic -> !context.live().topics().containsKey(topic))
                 .toList();
-        List<String> missing = Stream.concat(topics.stream(), Stream.of(checked.letters()))
-                .filter(topic -> !live.topics().containsKey(topic))
-                .toList();
-        if (!checked.isNew()
-                && added.isEmpty()
-                && missing.isEmpty()
-                && own.entrySet().containsAll(queue.settings().entrySet())) {
-            return Optional.empty();
-        }
-        checkLetters(checked.letters());
-        List<String> lines = new ArrayList<>(List.of((checked.isNew() ? "+" : "~") + " queue " + queue.name()));
-        added.forEach(topic -> lines.add("    jobs in topic " + topic));
-        missing.stream().filter(topic -> declared(topic).isEmpty()).forEach(topic -> {
-            var _ = live.client().ask(new CreateTopic(topic, 0, 0, Map.of(), true));
-            lines.add("    creates topic " + topic);
-        });
-        checked.changes()
-                .forEach(change ->
-                        line(change.name(), own, change.value().orElseThrow()).ifPresent(lines::add));
-        return Optional.of(new Step(
-                queue.place(),
-                lines,
-                () -> topics.forEach(topic -> new QueueSetup(live.client(), queue.name())
-                        .run(Optional.of(topic), Optional.empty(), queue.settings())
-                        .warnings()
-                        .forEach(warnings))));
+        return found.differs() || !missing.isEmpty()
+                ? Optional.of(context.validated(cluster -> step(cluster, found, missing)))
+                : Optional.empty();
     }
 
-    private static Optional<String> line(String name, Map<String, String> own, String value) {
-        String before = own.get(name);
-        return value.equals(before)
+    private Step step(ClusterAccess cluster, Comparison found, List<String> missing) {
+        String name = found.queue().name();
+        var _ = cluster.validate(new AlterGroupConfig(name, found.setup().allChanges(), false, true));
+        if (!found.pruning().changes().isEmpty()) {
+            var _ = cluster.validate(new AlterGroupConfig(name, found.changes(), false, true));
+        }
+        checkLetters(found.setup().letters());
+        List<String> lines = new ArrayList<>(List.of((found.setup().isNew() ? "+" : "~") + " queue " + name));
+        found.added().forEach(topic -> lines.add("    jobs in topic " + topic));
+        List<String> dropped = found.pruning().topics();
+        dropped.forEach(topic -> lines.add("    no more jobs in topic " + topic
+                + "; the offsets stay until 'gokafka groups delete-offsets " + name + " --topic " + topic + "'"));
+        missing.stream().filter(topic -> declared(topic).isEmpty()).forEach(topic -> {
+            var _ = context.live().validate(cluster, new CreateTopic(topic, 0, 0, Map.of(), true));
+            lines.add("    creates topic " + topic);
+        });
+        found.changes().forEach(change -> line(change, found.own()).ifPresent(lines::add));
+        return new Step(
+                found.queue().place(),
+                lines,
+                dropped.stream()
+                        .map(topic -> "the workers of queue " + name
+                                + " can lose access to the jobs that wait in topic " + topic)
+                        .toList(),
+                List.of(),
+                () -> carryOut(found));
+    }
+
+    private void carryOut(Comparison found) {
+        Manifest.Queue queue = found.queue();
+        found.topics()
+                .forEach(topic -> new QueueSetup(context.client(), queue.name())
+                        .run(Optional.of(topic), Optional.empty(), queue.settings())
+                        .warnings()
+                        .forEach(context.remarks()::warn));
+        if (!found.pruning().changes().isEmpty()) {
+            context.client()
+                    .groups()
+                    .alterSettings(queue.name(), found.pruning().changes());
+        }
+    }
+
+    private static Optional<String> line(Change change, Map<String, String> own) {
+        String name = change.name();
+        Optional<String> before = Optional.ofNullable(own.get(name));
+        return name.equals(QueueKeys.TOPICS) || change.value().equals(before)
                 ? Optional.empty()
-                : Optional.of("    " + name + ": " + (before == null ? "" : SettingValues.words(name, before) + " -> ")
-                        + SettingValues.words(name, value));
+                : Optional.of("    " + name + ": "
+                        + before.map(value -> SettingValues.words(name, value) + " -> ")
+                                .orElse("")
+                        + change.value()
+                                .map(value -> SettingValues.words(name, value))
+                                .orElse("not set"));
     }
 
     private void checkLetters(String letters) {
         declared(letters)
-                .filter(topic ->
-                        !live.topics().containsKey(letters) && !topic.settings().containsKey("retention.ms"))
-                .ifPresent(topic ->
-                        warnings.accept(topic.place() + ": the default retention will delete the dead letters in "
-                                + letters + "; 'retention.ms: -1' keeps them"));
-        String unsaid = Boolean.toString(live.topics().containsKey(letters));
+                .filter(topic -> !context.live().topics().containsKey(letters)
+                        && !topic.settings().containsKey("retention.ms"))
+                .ifPresent(topic -> context.remarks()
+                        .warn(topic.place() + ": the default retention will delete the dead letters in " + letters
+                                + "; 'retention.ms: -1' keeps them"));
+        String unsaid = Boolean.toString(context.live().topics().containsKey(letters));
         declared(letters)
                 .filter(topic -> !Boolean.parseBoolean(topic.settings().getOrDefault(DeadLetter.TOPIC_SWITCH, unsaid)))
                 .ifPresent(topic -> {

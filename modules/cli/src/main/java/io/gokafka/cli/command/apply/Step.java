@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * One change that the brokers have checked.
+ * One planned change.
  *
  * @param lines the change as a diff; the first line begins with +, ~ or -
  * @param objections why the change needs {@code --force}
@@ -17,6 +17,18 @@ import java.util.function.Supplier;
 record Step(Place place, List<String> lines, List<String> objections, List<DeletionRisk> risks, Runnable action) {
     Step(Place place, List<String> lines, Runnable action) {
         this(place, lines, List.of(), List.of(), action);
+    }
+
+    /** The same step, marked as a change that the brokers have not checked. */
+    Step unchecked() {
+        return new Step(
+                place,
+                lines.stream()
+                        .map(line -> line.startsWith(" ") ? line : line + " (unchecked)")
+                        .toList(),
+                objections,
+                risks,
+                action);
     }
 
     /** Asks the cluster about a line of the file, before the first change. A failure names that line. */

@@ -11,10 +11,9 @@ import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.admin.SettingValues;
 import io.gokafka.broker.admin.SettingsPreview;
 import io.gokafka.broker.topic.TopicSetting;
-import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.topics.TopicViews;
-import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.Manifest;
+import io.gokafka.cli.manifest.Place;
 import io.gokafka.cli.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Plans the topics of a file. An unchanged topic costs no request, and no step deletes a topic. */
-record TopicPlanner(LiveState live, boolean prunes) {
+/** Plans the topics of a file. No step deletes a topic. */
+record TopicPlanner(PlanContext context) {
     private static final String FIRST_USE =
             "If a producer has created the topic first, set auto-create-topics=false on the brokers";
 
@@ -36,75 +35,88 @@ record TopicPlanner(LiveState live, boolean prunes) {
         return ClusterAccess.each(
                         topics,
                         wanted -> Step.checked(wanted.place(), () -> {
-                            Metadata.Topic now = live.topics().get(wanted.name());
-                            return now == null ? Optional.of(create(wanted)) : alter(wanted, now);
+                            Metadata.Topic now = context.live().topics().get(wanted.name());
+                            return now == null
+                                    ? Optional.of(context.validated(cluster -> create(cluster, wanted)))
+                                    : alter(wanted, now);
                         }))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Step create(Manifest.Topic wanted) {
+    private Step create(ClusterAccess cluster, Manifest.Topic wanted) {
         int partitions = wanted.partitions().orElse(0);
         int factor = wanted.replicationFactor().orElse(0);
-        Metadata.Topic trial = live.client()
-                .ask(new CreateTopic(wanted.name(), partitions, factor, wanted.settings(), true))
-                .topic();
+        Optional<Metadata.Topic> trial = context.live()
+                .validate(cluster, new CreateTopic(wanted.name(), partitions, factor, wanted.settings(), true));
         List<String> lines = new ArrayList<>();
         lines.add("+ topic " + wanted.name() + ": "
-                + Amounts.plural(trial.partitions().size(), "partition") + ", replication factor "
-                + TopicViews.factor(trial));
+                + trial.map(topic -> topic.partitions().size())
+                        .or(wanted::partitions)
+                        .map(count -> Amounts.plural(count, "partition"))
+                        .orElse("default partitions")
+                + ", replication factor "
+                + trial.map(TopicViews::factor)
+                        .or(() -> wanted.replicationFactor().map(Object::toString))
+                        .orElse("by default"));
         wanted.settings()
                 .forEach((name, value) -> lines.add(
                         "    " + name + ": " + SettingValues.words(name, SettingValues.ofTopic(name, value))));
         return new Step(
                 wanted.place(),
                 lines,
-                () -> live.client().topics().create(wanted.name(), partitions, factor, wanted.settings()));
+                () -> context.client().topics().create(wanted.name(), partitions, factor, wanted.settings()));
     }
 
     private Optional<Step> alter(Manifest.Topic wanted, Metadata.Topic now) {
         checkLayout(wanted, now);
-        String name = wanted.name();
-        List<Change> changes = changes(wanted.settings(), live.settingsOf(now));
+        List<Change> changes = changes(wanted, context.live().settingsOf(now, context.remarks()::cannotCheck));
         Optional<Integer> more =
                 wanted.partitions().filter(count -> count > now.partitions().size());
         if (changes.isEmpty() && more.isEmpty()) {
             return Optional.empty();
         }
-        SettingsPreview preview = SettingsPreview.ofTopic(new ClientAccess(live.client()), name, changes);
+        return Optional.of(context.validated(cluster -> alter(cluster, wanted.place(), now, changes, more)));
+    }
+
+    private Step alter(
+            ClusterAccess cluster, Place place, Metadata.Topic now, List<Change> changes, Optional<Integer> more) {
+        String name = now.name();
+        SettingsPreview preview = SettingsPreview.ofTopic(cluster, name, changes);
         List<String> lines = new ArrayList<>(List.of("~ topic " + name));
         preview.differences().forEach(each -> lines.add("    " + each.text()));
         List<String> objections = objections(name, preview);
         more.ifPresent(total -> {
-            var _ = live.client().ask(new CreatePartitions(name, total, List.of(), true));
+            var _ = cluster.validate(new CreatePartitions(name, total, List.of(), true));
             lines.add("    partitions: " + now.partitions().size() + " -> " + total);
             objections.add("more partitions move the keys of topic " + name + ". " + FIRST_USE);
         });
-        return Optional.of(new Step(wanted.place(), lines, objections, preview.risks(), () -> {
+        return new Step(place, lines, objections, preview.risks(), () -> {
             if (!changes.isEmpty()) {
-                live.client().topics().alterSettings(name, changes);
+                context.client().topics().alterSettings(name, changes);
             }
-            more.ifPresent(total -> live.client().topics().addPartitions(name, total));
-        }));
+            more.ifPresent(total -> context.client().topics().addPartitions(name, total));
+        });
     }
 
-    private static void checkLayout(Manifest.Topic wanted, Metadata.Topic now) {
+    private void checkLayout(Manifest.Topic wanted, Metadata.Topic now) {
         if (wanted.partitions().filter(count -> count < now.partitions().size()).isPresent()) {
-            throw CliException.failed("topic " + now.name() + " has "
+            throw context.conflict("topic " + now.name() + " has "
                     + Amounts.plural(now.partitions().size(), "partition")
                     + ", and partitions cannot be removed; write that number");
         }
         wanted.replicationFactor()
                 .filter(factor -> factor != now.replicationFactor())
                 .ifPresent(factor -> {
-                    throw CliException.failed("topic " + now.name() + " has the replication factor "
+                    throw context.conflict("topic " + now.name() + " has the replication factor "
                             + now.replicationFactor() + "; write that number, or run 'gokafka topics alter "
                             + now.name() + " --replication-factor " + factor + " --wait'. " + FIRST_USE);
                 });
     }
 
-    private List<Change> changes(Map<String, String> wanted, Map<String, String> own) {
+    private List<Change> changes(Manifest.Topic topic, Map<String, String> own) {
+        Map<String, String> wanted = topic.settings();
         // With a new target, the broker drops an owner that the same request does not name.
         boolean hasNewTarget = wanted.containsKey(ScheduledRecords.TARGET)
                 && !ScheduledRecords.targetOf(wanted).equals(ScheduledRecords.targetOf(own));
@@ -116,9 +128,23 @@ record TopicPlanner(LiveState live, boolean prunes) {
                                 .map(each -> new Change(
                                         each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue()))),
                         own.keySet().stream()
-                                .filter(name -> prunes && !wanted.containsKey(name) && !NEVER_PRUNED.contains(name))
+                                .filter(name -> context.options().prunes() && !wanted.containsKey(name))
+                                .filter(name -> mayBePruned(topic, name))
                                 .map(name -> new Change(name, AlterTopicConfig.Operation.DELETE, Optional.empty())))
                 .toList();
+    }
+
+    private boolean mayBePruned(Manifest.Topic topic, String setting) {
+        // The brokers set the owner themselves.
+        if (NEVER_PRUNED.contains(setting) && !setting.equals(ScheduledRecords.OWNER)) {
+            context.keeps(topic.place(), setting + " of topic " + topic.name(), "topics alter");
+        }
+        return !NEVER_PRUNED.contains(setting);
+    }
+
+    private static boolean switchesOff(SettingsPreview preview, String setting) {
+        return preview.differences().stream()
+                .anyMatch(each -> each.name().equals(setting) && each.before().equals("true"));
     }
 
     private static List<String> objections(String topic, SettingsPreview preview) {
@@ -126,9 +152,10 @@ record TopicPlanner(LiveState live, boolean prunes) {
         if (!preview.risks().isEmpty()) {
             objections.add("the new settings can delete records of topic " + topic);
         }
-        if (preview.differences().stream()
-                .anyMatch(each -> each.name().equals(TopicSetting.DELETION_PROTECTION)
-                        && each.before().equals("true"))) {
+        if (switchesOff(preview, ScheduledRecords.PAUSED)) {
+            objections.add("topic " + topic + " is paused, and would deliver its due records");
+        }
+        if (switchesOff(preview, TopicSetting.DELETION_PROTECTION)) {
             objections.add("topic " + topic + " would lose its protection");
         }
         if (preview.differences().stream()

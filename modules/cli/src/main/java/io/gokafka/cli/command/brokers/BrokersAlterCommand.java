@@ -53,7 +53,7 @@ public final class BrokersAlterCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             List<DescribeConfig.Entry> known = client.brokers().settings(Optional.empty());
             changes.forEach(change -> check(invocation, change, known));
-            ClientAccess cluster = new ClientAccess(client);
+            ClientAccess cluster = ClientAccess.of(client, invocation, dryRun);
             SettingsPreview preview = SettingsPreview.ofBrokers(cluster, broker, changes);
             Optional<RecordLoss> loss = dryRun ? Optional.of(cluster.lossOf(preview.risks())) : Optional.empty();
             if (!dryRun) {

@@ -76,9 +76,14 @@ public final class QueueSetup {
         public String letters() {
             return settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
         }
+
+        /** The group's settings that the set-up writes. */
+        public List<Change> allChanges() {
+            return Stream.concat(changes.stream(), listing.stream()).toList();
+        }
     }
 
-    /** Fails as {@link #run} would before its first change, and changes nothing. */
+    /** Only reads, so the brokers have not validated the result's changes. */
     public Checked check(Optional<String> named, Map<String, String> given) {
         Optional<GroupType> type = ShareGroups.typeOf(client, group);
         if (type.filter(found -> found != GroupType.SHARE).isPresent()) {
@@ -106,9 +111,6 @@ public final class QueueSetup {
         // Earlier versions lack the setting.
         List<Change> listing =
                 settings.containsKey(TOPICS) ? List.of(set(TOPICS, String.join(",", topics))) : List.of();
-        client.groups()
-                .checkSettings(
-                        group, Stream.concat(changes.stream(), listing.stream()).toList());
 
         return new Checked(type.isEmpty(), topic, settings, changes, listing);
     }
@@ -116,6 +118,7 @@ public final class QueueSetup {
     /** {@code given} has the group's settings that flags name. */
     public Result run(Optional<String> named, Optional<Integer> partitions, Map<String, String> given) {
         Checked queue = check(named, given);
+        client.groups().checkSettings(group, queue.allChanges());
         String topic = queue.topic();
         Map<String, String> settings = queue.settings();
         Metadata.Topic jobs = ensure(topic, partitions.orElse(0), Map.of());
@@ -152,6 +155,22 @@ public final class QueueSetup {
             client.groups().alterSettings(group, queue.listing());
         }
         return new Result(queue.isNew(), topic, settings, warnings);
+    }
+
+    /** The own settings that a new queue would get, without the list of topics. */
+    public Map<String, String> settingsIfNew(Map<String, String> given) {
+        List<DescribeConfig.Entry> inherited = client.groups().settings(group).stream()
+                .map(each -> each.source() != DescribeConfig.Source.GROUP
+                        ? each
+                        : new DescribeConfig.Entry(
+                                each.name(),
+                                each.fallbacks().stream().findFirst().map(DescribeConfig.Fallback::value),
+                                DescribeConfig.Source.DEFAULT,
+                                each.type(),
+                                each.readOnly(),
+                                each.documentation()))
+                .toList();
+        return changedSettings(inherited, given, deadLetterPrefix());
     }
 
     private static Change set(String name, String value) {

@@ -11,24 +11,65 @@ import io.gokafka.api.request.Response;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.admin.DeletionRisk;
 import io.gokafka.broker.admin.RecordLoss;
+import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the operations that the console has too, through a client. A timeout becomes a {@link RequestException}, as in a broker. */
 public final class ClientAccess implements ClusterAccess {
+    private static final Set<ErrorCode> DENIALS =
+            Set.of(ErrorCode.TOPIC_DENIED, ErrorCode.GROUP_DENIED, ErrorCode.CLUSTER_DENIED);
+
     private final GokafkaClient client;
+    private final Consumer<RequestException> onDeniedChange;
     private @Nullable Map<TopicPartition, Long> sizes;
 
     /** The caller closes the client. */
     public ClientAccess(GokafkaClient client) {
+        this(client, denial -> {
+            throw denial;
+        });
+    }
+
+    /** For a dry run: {@link #validate} passes a missing right to {@code onDeniedChange}, in the caller's thread. */
+    public ClientAccess(GokafkaClient client, Consumer<RequestException> onDeniedChange) {
         this.client = client;
+        this.onDeniedChange = onDeniedChange;
+    }
+
+    /** A dry run warns of a missing right to change, and goes on. */
+    public static ClientAccess of(GokafkaClient client, Invocation invocation, boolean isDryRun) {
+        return isDryRun
+                ? new ClientAccess(
+                        client,
+                        denial -> invocation
+                                .err()
+                                .println("warning: the change is unchecked: "
+                                        + Texts.printable(String.valueOf(denial.getMessage()))))
+                : new ClientAccess(client);
+    }
+
+    @Override
+    public <R extends Response> Optional<R> validate(Request<R> request) {
+        try {
+            return Optional.of(ask(request));
+        } catch (RequestException e) {
+            if (!DENIALS.contains(e.code())) {
+                throw e;
+            }
+            onDeniedChange.accept(e);
+            return Optional.empty();
+        }
     }
 
     @Override

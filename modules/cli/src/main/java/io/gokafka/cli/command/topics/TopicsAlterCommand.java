@@ -125,7 +125,8 @@ public final class TopicsAlterCommand extends ClientCommand {
     private Plan plan(
             Invocation invocation, GokafkaClient client, String name, List<Change> changes, boolean checksAll) {
         checkDeleted(client.topics(), name);
-        SettingsPreview preview = preview(client, name, changes, checksAll || confirmation.isWanted(invocation));
+        ClientAccess cluster = ClientAccess.of(client, invocation, dryRun);
+        SettingsPreview preview = preview(cluster, name, changes, checksAll || confirmation.isWanted(invocation));
         List<String> lines = new ArrayList<>(PreviewViews.lines(preview));
         Optional<Metadata.Topic> now = client
                 .ask(new Metadata(partitions == null && factor == null ? List.of() : List.of(name), false, false))
@@ -136,23 +137,23 @@ public final class TopicsAlterCommand extends ClientCommand {
             lines.add("  partitions: "
                     + now.map(topic -> topic.partitions().size() + " -> ").orElse("") + partitions);
             if (checksAll) {
-                var _ = client.ask(new CreatePartitions(name, partitions, List.of(), true));
+                var _ = cluster.validate(new CreatePartitions(name, partitions, List.of(), true));
             }
         }
         if (factor != null) {
             lines.add("  replication factor: "
                     + now.map(topic -> TopicViews.factor(topic) + " -> ").orElse("") + factor);
             if (checksAll) {
-                var _ = client.ask(new AlterReplicationFactor(name, factor, true));
+                var _ = cluster.validate(new AlterReplicationFactor(name, factor, true));
             }
         }
         return new Plan(name, preview, lines);
     }
 
     /** A script's change does not depend on the old values, which an ACL may hide, and which a broker may lack just after the topic's creation. */
-    private static SettingsPreview preview(GokafkaClient client, String name, List<Change> changes, boolean isNeeded) {
+    private static SettingsPreview preview(ClientAccess cluster, String name, List<Change> changes, boolean isNeeded) {
         try {
-            return SettingsPreview.ofTopic(new ClientAccess(client), name, changes);
+            return SettingsPreview.ofTopic(cluster, name, changes);
         } catch (RequestException e) {
             if (isNeeded || (e.code() != ErrorCode.TOPIC_DENIED && e.code() != ErrorCode.UNKNOWN_TOPIC)) {
                 throw e;

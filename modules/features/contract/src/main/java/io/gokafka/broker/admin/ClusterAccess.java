@@ -7,6 +7,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.Response;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
@@ -15,6 +16,11 @@ import java.util.stream.Gatherers;
 public interface ClusterAccess {
     /** Sends a request to its destination. */
     <R extends Response> R ask(Request<R> request);
+
+    /** Sends a request with {@code validateOnly}. The answer is empty only in a dry run that goes on although the user may not make the change. */
+    default <R extends Response> Optional<R> validate(Request<R> request) {
+        return Optional.of(ask(request));
+    }
 
     /** A topic that exists. */
     Metadata.Topic topic(String name);

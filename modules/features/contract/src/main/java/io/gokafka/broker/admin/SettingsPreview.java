@@ -28,6 +28,8 @@ public record SettingsPreview(List<Difference> differences, List<DeletionRisk> r
     /** Of no change. */
     public static final SettingsPreview NONE = new SettingsPreview(List.of(), List.of());
 
+    private static final String DEFAULT_POLICY = "log.cleanup.policy";
+
     /** The old and the new value of a setting, as the brokers describe values. A value that is not set at this place is inherited. */
     public record Difference(String name, String before, boolean wasInherited, String after, boolean isInherited) {
         /** For people: {@code retention.ms: 7 days (inherited) -> 1 hour}. */
@@ -48,7 +50,7 @@ public record SettingsPreview(List<Difference> differences, List<DeletionRisk> r
         if (changes.isEmpty()) {
             return NONE;
         }
-        var _ = cluster.ask(new AlterTopicConfig(topic, changes, false, true));
+        var _ = cluster.validate(new AlterTopicConfig(topic, changes, false, true));
         List<DescribeConfig.Entry> entries = cluster.ask(new DescribeConfig(new DescribeConfig.Resource.Topic(topic)))
                 .entries();
         List<Difference> differences =
@@ -61,7 +63,7 @@ public record SettingsPreview(List<Difference> differences, List<DeletionRisk> r
 
     /** The same for one running broker, or for all. The risks are those of the topics that the user may see. */
     public static SettingsPreview ofBrokers(ClusterAccess cluster, Optional<BrokerId> broker, List<Change> changes) {
-        var _ = cluster.ask(new AlterBrokerConfig(broker, changes, false, true));
+        var _ = cluster.validate(new AlterBrokerConfig(broker, changes, false, true));
         Metadata.Result metadata = cluster.ask(new Metadata(
                 List.of(),
                 changes.stream().anyMatch(each -> TopicSynonyms.ON_BROKERS.containsValue(each.name())),
@@ -85,14 +87,21 @@ public record SettingsPreview(List<Difference> differences, List<DeletionRisk> r
                                 .map(each ->
                                         new Difference(each.name(), "unknown", false, each.after(), each.isInherited()))
                                 .toList(),
-                metadata.topics().stream()
-                        .filter(topic -> !TopicNames.isInternal(topic.name()))
-                        .flatMap(topic -> DeletionRisk.of(
-                                topic.name(),
-                                before.under(topic.configs(), Optional.empty()),
-                                after.under(topic.configs(), Optional.empty()))
-                                .stream())
+                ClusterAccess.each(metadata.topics(), topic -> risk(cluster, topic, before, after)).stream()
+                        .flatMap(Optional::stream)
                         .toList());
+    }
+
+    private static Optional<DeletionRisk> risk(
+            ClusterAccess cluster, Metadata.Topic topic, BrokerConfigs before, BrokerConfigs after) {
+        if (TopicNames.isInternal(topic.name())) {
+            return Optional.empty();
+        }
+        // An inherited policy in the metadata would hide the new default.
+        boolean keepsPolicy = before.valuesOf(DEFAULT_POLICY, Optional.empty())
+                .equals(after.valuesOf(DEFAULT_POLICY, Optional.empty()));
+        Map<String, String> own = keepsPolicy ? topic.configs() : OwnSettings.of(cluster, topic, () -> {});
+        return DeletionRisk.of(topic.name(), before.under(own, Optional.empty()), after.under(own, Optional.empty()));
     }
 
     private static List<Difference> differences(

@@ -1,0 +1,97 @@
+package io.gokafka.cli.command.apply;
+
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.admin.ClusterAccess;
+import io.gokafka.cli.command.shared.ClientAccess;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.manifest.Place;
+import io.gokafka.client.GokafkaClient;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The cluster, the flags and the rules that the planners of all sections share. Safe for use by several threads. */
+record PlanContext(LiveState live, ApplyOptions options, Remarks remarks) {
+    GokafkaClient client() {
+        return live.client();
+    }
+
+    /** Plans a step with {@link ClusterAccess#validate}. In a dry run, a missing right to change only marks the step. */
+    Step validated(Function<ClusterAccess, Step> planning) {
+        AtomicBoolean isDenied = new AtomicBoolean();
+        Step step = planning.apply(access(() -> isDenied.set(true)));
+        return isDenied.get() ? step.unchecked() : step;
+    }
+
+    /** The same for steps that one request validates. */
+    List<Step> validated(Request<?> trial, List<Step> steps) {
+        return steps.isEmpty()
+                        || Step.checked(
+                                        steps.getFirst().place(),
+                                        () -> access(() -> {}).validate(trial))
+                                .isPresent()
+                ? steps
+                : steps.stream().map(Step::unchecked).toList();
+    }
+
+    private ClusterAccess access(Runnable onDenied) {
+        return new ClientAccess(client(), denial -> {
+            if (!options.onlyShows()) {
+                throw denial;
+            }
+            remarks.cannotCheck(
+                    "this user may not make the changes that are marked as unchecked, so the brokers have not checked those changes");
+            onDenied.run();
+        });
+    }
+
+    /** Whether to remove something that the file does not list, and that only {@code --prune-all} removes. {@code --prune} names what stays. */
+    boolean removes(Place place, String what) {
+        if (options.prunes() && !options.prunesAll()) {
+            remarks.remains(place + ": --prune keeps " + what + "; --prune-all removes that too");
+        }
+        return options.prunesAll();
+    }
+
+    /** Names something that the file does not list, and that only another command removes. */
+    void keeps(Place place, String what, String command) {
+        remarks.remains(place + ": --prune keeps " + what + "; 'gokafka " + command + "' changes that");
+    }
+
+    /**
+     * Reads a section that the file lacks, so that {@code --prune} can name what stays there. A section that the cluster lacks is empty.
+     */
+    <K, V> Map<K, V> unlisted(String section, Supplier<Map<K, V>> reader) {
+        try {
+            return options.prunes() ? reader.get() : Map.of();
+        } catch (RequestException e) {
+            switch (e.code()) {
+                case CLUSTER_DENIED ->
+                    remarks.cannotCheck("this user may not read the cluster's " + section
+                            + ", so --prune cannot name those that stay");
+                case SECURITY_DISABLED, UNSUPPORTED -> {}
+                default -> throw e;
+            }
+            return Map.of();
+        }
+    }
+
+    /** Under {@code --prune}, names the owners that the file lacks. Another file may have those owners, so no flag removes anything of theirs. */
+    void keepsOthers(String section, Collection<String> owners) {
+        if (options.prunes() && !owners.isEmpty()) {
+            remarks.remains("--prune keeps the " + section + " of " + Remarks.some(owners)
+                    + ", which the file does not name; to remove those " + section + ", name their owners without "
+                    + section + ", and use --prune-all");
+        }
+    }
+
+    /** A difference that no run can remove. */
+    CliException conflict(String message) {
+        return options.driftCode() == ExitCode.DRIFT ? CliException.drift(message) : CliException.failed(message);
+    }
+}
