@@ -42,7 +42,7 @@ public final class QuotasListCommand extends ClientCommand {
         output.show(out, () -> table(sorted), json -> json(json, sorted));
     }
 
-    /** The columns for the quotas that only Kafka's tools set are shown when such a quota exists. */
+    /** The columns for the rarer quotas are shown when such a quota exists. */
     private static Table table(Map<QuotaEntity, Map<QuotaType, Double>> quotas) {
         boolean hasMore = quotas.values().stream()
                 .anyMatch(limits -> limits.containsKey(QuotaType.CONTROLLER_MUTATION_RATE)

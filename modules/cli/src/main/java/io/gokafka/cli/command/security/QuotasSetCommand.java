@@ -61,6 +61,13 @@ public final class QuotasSetCommand extends ClientCommand {
             description = "Requests a second to each broker, or none")
     private @Nullable String requests;
 
+    @Parameter(
+            names = "--mutations",
+            order = 6,
+            placeholder = "N",
+            description = "Partitions a second that are created or deleted, or none")
+    private @Nullable String mutations;
+
     private final Map<QuotaType, Double> set = new EnumMap<>(QuotaType.class);
     private final List<QuotaType> remove = new ArrayList<>();
 
@@ -71,8 +78,10 @@ public final class QuotasSetCommand extends ClientCommand {
         take("--produce", produce, QuotaType.PRODUCER_BYTE_RATE, Quantities::bytes);
         take("--consume", consume, QuotaType.CONSUMER_BYTE_RATE, Quantities::bytes);
         take("--requests", requests, QuotaType.REQUEST_PERCENTAGE, Quantities::number);
+        take("--mutations", mutations, QuotaType.CONTROLLER_MUTATION_RATE, Quantities::number);
         if ((user == null && clientId == null) || (set.isEmpty() && remove.isEmpty())) {
-            throw CliException.usage("name --user or --client-id, and a limit by --produce, --consume or --requests");
+            throw CliException.usage(
+                    "name --user or --client-id, and a limit by --produce, --consume, --requests or --mutations");
         }
         try (GokafkaClient client = connection.connect(invocation)) {
             client.access().alterQuotas(entity, set, remove);

@@ -1,0 +1,39 @@
+package io.gokafka.cli.command.security;
+
+import io.gokafka.api.request.AlterPrefixLimits;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.client.GokafkaClient;
+import java.util.List;
+import java.util.Map;
+
+@Declaration(
+        arguments = "PREFIX",
+        summary = "take all limits of a prefix away",
+        examples = "gokafka limits remove 'shop.*'")
+public final class LimitsRemoveCommand extends ClientCommand {
+    @Override
+    public ExitCode run(Invocation invocation) {
+        String prefix = LimitsSetCommand.prefixOf(invocation);
+        try (GokafkaClient client = connection.connect(invocation)) {
+            boolean hadLimits = client.access().prefixLimits().stream()
+                    .anyMatch(each -> each.prefix().equals(prefix));
+            // Also without limits in the list: a user who may not see the prefix must learn of the missing right.
+            client.access()
+                    .alterPrefixLimits(new AlterPrefixLimits(prefix, Map.of(), List.of(PrefixLimit.values()), false));
+            if (!hadLimits) {
+                throw CliException.failed(
+                        "the prefix '" + prefix + "*' has no limits; 'gokafka limits list' shows all");
+            }
+            output.showLine(
+                    invocation.out(),
+                    "removed the limits of '" + prefix + "*'",
+                    json -> json.object().field("removed", prefix + "*").endObject());
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,33 @@
+package io.gokafka.cli.manifest;
+
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.cli.text.Texts;
+
+/** Prefixes and their limits as commands and files write them. A mistake throws {@link IllegalArgumentException} or {@link ArithmeticException}. */
+public final class LimitText {
+    private LimitText() {}
+
+    /** Reads {@code shop.*} or {@code shop.}. An empty variable in a script must not limit all topics. */
+    public static String prefix(String text) {
+        if (text.isEmpty() || !text.matches("[A-Za-z0-9._-]*\\*?")) {
+            throw new IllegalArgumentException(
+                    "'" + Texts.printable(text) + "' is no prefix of topics; write 'shop.*', or '*' for all topics");
+        }
+        return text.replace("*", "");
+    }
+
+    /** Reads what {@link PrefixLimit#text} writes. */
+    public static long value(PrefixLimit kind, String text) {
+        return switch (kind) {
+            case MAX_PARTITIONS, MIN_REPLICATION_FACTOR -> Quantities.number(text);
+            case MAX_BYTES -> Quantities.bytes(text);
+            case MAX_RETENTION -> {
+                Quantities.ambiguity(text).ifPresent(advice -> {
+                    throw new IllegalArgumentException(advice);
+                });
+                yield Quantities.duration(text).toMillis();
+            }
+        };
+    }
+}
