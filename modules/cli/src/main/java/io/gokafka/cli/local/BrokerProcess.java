@@ -5,6 +5,7 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.broker.Broker;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.Installation;
+import io.gokafka.broker.config.KafkaLeftovers;
 import io.gokafka.broker.config.LineFormat;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.MonitoringKeys;
@@ -64,6 +65,9 @@ public final class BrokerProcess {
         HeapHeadroom.start();
         dataDirectory(config).ifPresent(data -> {
             NewBroker.check(config, source, data);
+            new KafkaLeftovers(terminal.environment())
+                    .check(config.settings(), data, !Broker.isMember(data))
+                    .forEach(warning -> log.log(System.Logger.Level.WARNING, warning));
             log.log(System.Logger.Level.INFO, "configuration: {0}; data: {1}", source, data);
             NewBroker.adviceOnNeighbours(config, data)
                     .ifPresent(advice -> log.log(System.Logger.Level.WARNING, advice));

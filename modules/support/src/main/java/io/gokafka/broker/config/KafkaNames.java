@@ -98,7 +98,7 @@ final class KafkaNames {
             row(
                     "delete\\.topic\\.enable|log\\.cleanup\\.policy|compression\\.type|log\\.message\\.timestamp\\.type",
                     "remove it, and set it in the running cluster: gokafka brokers alter --config KEY=VALUE"),
-            row("super\\.users", "write super-users=NAME,... without 'User:'"),
+            row("super\\.users", "write super-users=NAME;NAME"),
             row(
                     "ssl\\..*|authorizer\\.class\\.name|allow\\.everyone\\..*",
                     "run 'gokafka secure init', which writes the settings for TLS, logins and ACLs"));

@@ -1,0 +1,139 @@
+package io.gokafka.broker.config;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.Settings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the data and the variables of Apache Kafka that stay when gokafka's container image takes the place of Kafka's image. Immutable. */
+public final class KafkaLeftovers {
+    /** Bitnami's image has {@code CFG_} in its variables. */
+    private static final Pattern VARIABLE = Pattern.compile("KAFKA_(?:CFG_)?(\\w+)");
+
+    /** Clients and Kubernetes set variables with the same prefix, but none of these settings. */
+    private static final Set<String> OF_BROKERS =
+            Set.of("listeners", "advertised.listeners", "process.roles", "log.dirs", "authorizer.class.name");
+
+    private record Variable(String name, String value) {}
+
+    /** By the name of Kafka's setting. */
+    private final Map<String, Variable> variables = new TreeMap<>();
+
+    /** Takes the environment of the broker's process. */
+    public KafkaLeftovers(Map<String, String> environment) {
+        environment.forEach((name, value) -> {
+            Matcher matcher = VARIABLE.matcher(name);
+            if (matcher.matches() && !value.isBlank()) {
+                variables.put(KafkaNames.ofVariable("KAFKA_" + matcher.group(1)), new Variable(name, value));
+            }
+        });
+    }
+
+    /**
+     * Returns the warnings for the log. Writes no file.
+     *
+     * @param data the broker's data directory, as an absolute path
+     * @param isFirstStart whether the directory has no data of gokafka
+     * @throws ConfigException when a first start would pass over Kafka's data, or would be open where Kafka was secured
+     */
+    public List<String> check(Settings settings, Path data, boolean isFirstStart) {
+        List<String> problems = new ArrayList<>();
+        Stream.iterate(data, Objects::nonNull, Path::getParent)
+                .filter(KafkaLeftovers::hasKafkaData)
+                .findFirst()
+                .ifPresent(folder -> problems.add(aboutData(
+                        folder,
+                        isFirstStart
+                                ? "Give data-dir a folder outside that one"
+                                : "Stop the broker, and move Kafka's files or data-dir to another folder")));
+        items("log.dirs")
+                .map(Path::of)
+                .filter(folder -> !data.startsWith(folder) && hasKafkaData(folder))
+                .findFirst()
+                .ifPresent(folder -> problems.add(
+                        aboutData(folder, "Give gokafka a volume of its own, and remove Kafka's variables")));
+        if (!settings.isSet(SecurityKeys.MODE)) {
+            askingForSecurity()
+                    .ifPresent(
+                            variable -> problems.add(
+                                    variable.name()
+                                            + " asks for TLS, logins or ACLs. gokafka does not read Kafka's variables, so every client may do everything."
+                                            + " Set security up by 'gokafka secure init', or set GOKAFKA_SECURITY=off for an open broker"));
+        }
+        if (isFirstStart && !problems.isEmpty()) {
+            throw new ConfigException(String.join(System.lineSeparator(), problems));
+        }
+        return Stream.concat(problems.stream(), ignoredVariables()).toList();
+    }
+
+    private static String aboutData(Path folder, String remedy) {
+        return folder + " has Apache Kafka's data (meta.properties), which gokafka cannot read. " + remedy
+                + ". 'gokafka links create' copies the topics of a running Kafka; see docs/guides/moving-from-kafka.md";
+    }
+
+    private static boolean hasKafkaData(Path folder) {
+        Path file = folder.resolve("meta.properties");
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+            return lines.anyMatch(line -> line.startsWith("node.id=") || line.startsWith("broker.id="));
+        } catch (IOException | UncheckedIOException _) {
+            return true; // Kafka's image runs as another user
+        }
+    }
+
+    private Optional<Variable> askingForSecurity() {
+        return Stream.concat(
+                        Stream.of("listeners", "advertised.listeners")
+                                .filter(setting -> items(setting).anyMatch(this::isSecured)),
+                        Stream.of("authorizer.class.name"))
+                .flatMap(setting -> Stream.ofNullable(variables.get(setting)))
+                .findFirst();
+    }
+
+    /** The map of protocols often names all four, so only the entry of a listener counts. */
+    private boolean isSecured(String listener) {
+        String name = listener.substring(0, listener.indexOf(':') + 1).toUpperCase(Locale.ROOT);
+        String protocol = items("listener.security.protocol.map")
+                .map(entry -> entry.toUpperCase(Locale.ROOT))
+                .filter(entry -> entry.startsWith(name))
+                .map(entry -> entry.substring(name.length()))
+                .findFirst()
+                .orElse(name);
+        return protocol.contains("SASL") || protocol.contains("SSL");
+    }
+
+    private Stream<String> ignoredVariables() {
+        if (Collections.disjoint(variables.keySet(), OF_BROKERS)) {
+            return Stream.empty();
+        }
+        return variables.entrySet().stream()
+                .flatMap(each -> KafkaNames.advice(
+                        each.getKey(), each.getValue().value())
+                        .map(advice -> "Kafka's variable " + each.getValue().name() + " has no effect: " + advice)
+                        .stream());
+    }
+
+    private Stream<String> items(String setting) {
+        return Stream.ofNullable(variables.get(setting))
+                .flatMap(variable -> Stream.of(variable.value().split(",")))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty());
+    }
+}
