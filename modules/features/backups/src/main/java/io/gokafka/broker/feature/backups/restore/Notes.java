@@ -54,11 +54,16 @@ final class Notes {
 
     /** The notes that fit a record. A last note counts the other notes, and ends with the sentence {@code where}. */
     static List<String> bounded(List<String> notes, String where) {
+        return bounded(notes, MAX_CHARACTERS, where);
+    }
+
+    /** The same for a part of the record. */
+    static List<String> bounded(List<String> notes, int maxCharacters, String where) {
         List<String> kept = new ArrayList<>();
         int characters = 0;
         for (String note : notes) {
             characters += note.length();
-            if (characters > MAX_CHARACTERS) {
+            if (characters > maxCharacters) {
                 kept.add((notes.size() - kept.size()) + " more notes do not fit here. " + where);
                 break;
             }

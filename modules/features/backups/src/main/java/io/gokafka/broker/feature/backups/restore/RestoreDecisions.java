@@ -64,6 +64,23 @@ public final class RestoreDecisions {
                 .orElse(List.of());
     }
 
+    /** Adds the notes that the restore does not have yet. */
+    static List<ClusterRecord> note(ClusterImage image, UUID id, List<String> notes) {
+        return update(
+                image,
+                id,
+                restore -> new RestoreSet(
+                        restore.request(),
+                        restore.stage(),
+                        Notes.bounded(
+                                Stream.concat(restore.notes().stream(), notes.stream())
+                                        .distinct()
+                                        .toList(),
+                                "The brokers' logs have all notes."),
+                        restore.replaced(),
+                        restore.skipped()));
+    }
+
     /** Keeps clients from the topics with some names. */
     static List<ClusterRecord> freeze(ClusterImage image, UUID id, Collection<String> names) {
         return update(image, id, restore -> {

@@ -2,6 +2,8 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.source.SourceAccess;
 import io.gokafka.broker.feature.backups.store.Parallel;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.contract.GroupOffsets;
@@ -36,7 +38,11 @@ import java.util.stream.Collectors;
  * <p>For one thread and one use, on the metadata's leader. Errors: {@link RequestException}; {@code INVALID_REQUEST} when an operator has to act.
  */
 final class StateImport {
+    private static final System.Logger LOG = System.getLogger(StateImport.class.getName());
     private static final int GROUPS_AT_ONCE = 32;
+
+    /** The notes on ACLs leave room for the other notes. */
+    private static final int ACL_NOTE_CHARACTERS = 50_000;
 
     private final ClusterCaller cluster;
     private final PortableStates states;
@@ -190,12 +196,48 @@ final class StateImport {
             default -> Optional.of(stored).filter(_ -> plan.isWhole());
         };
         if (wanted.isPresent()) {
+            if (stored instanceof AclRules rules) {
+                noteReturningAcls(rules, terms);
+            } else if (stored instanceof SourceAccess.Quotas && isOwnBackup()) {
+                state.importFrom(PortableState.WHOLE, stored, terms.dryRun()).findings().stream()
+                        .filter(finding -> finding.kind() == Finding.Kind.DIFFERS)
+                        .forEach(finding -> notes.add("Quotas get the backup's limits again", finding.item()));
+            }
             state.importFrom(PortableState.WHOLE, state.type().cast(wanted.get()), terms).findings().stream()
                     // The registry takes the ids of an own backup for those of another registry.
                     .filter(finding -> finding.kind() != Finding.Kind.NOTE
                             || !(stored instanceof RegistryContent && isOwnBackup()))
                     .forEach(finding -> judge(state, finding));
         }
+    }
+
+    /** The notes are stored before the ACLs. A new leader that repeats the import would find no difference any more. */
+    private void noteReturningAcls(AclRules rules, ImportTerms terms) throws InterruptedException {
+        List<Acl> here = cluster.image().security().acls();
+        List<String> all = ReturningAcls.notes(rules.all().acls(), here);
+        if (all.isEmpty()) {
+            return;
+        }
+        List<String> shown = here.isEmpty() && !isOwnBackup()
+                ? List.of(
+                        "The restore adds all ACLs of the backup, also those that the old cluster has removed since. Review 'gokafka acls list'.")
+                : bounded(all);
+        if (terms.isDryRun()) {
+            shown.forEach(notes::add);
+        } else {
+            cluster.change(image -> RestoreDecisions.note(image, plan.request().id(), shown));
+        }
+    }
+
+    private List<String> bounded(List<String> ofAcls) {
+        List<String> shown = Notes.bounded(
+                ofAcls,
+                ACL_NOTE_CHARACTERS,
+                "The log of broker " + cluster.kernel().self() + " names each added ACL.");
+        if (!shown.equals(ofAcls)) {
+            ofAcls.forEach(note -> LOG.log(System.Logger.Level.INFO, "{0}: {1}", importer, Printable.message(note)));
+        }
+        return shown;
     }
 
     /** Single topics of another cluster need all its schemas, or their records' ids would mean other schemas here. */
