@@ -88,6 +88,7 @@ final class SecureCluster implements AutoCloseable {
                 "registry-addr=127.0.0.1:0",
                 "oauth-jwks=" + keys,
                 "oauth-issuer=tests",
+                "oauth-groups-claim=groups",
                 "oauth-audience=gokafka",
                 "group-heartbeat-interval=1s");
         brokers.logInWith(properties());
@@ -187,11 +188,12 @@ final class SecureCluster implements AutoCloseable {
         return user;
     }
 
-    String token(String user, Duration lifetime) throws JOSEException {
+    String token(String user, Duration lifetime, String... groups) throws JOSEException {
         SignedJWT token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("1").build(),
                 new JWTClaimsSet.Builder()
                         .subject(user)
+                        .claim("groups", List.of(groups))
                         .issuer("tests")
                         .audience("gokafka")
                         .expirationTime(Date.from(Instant.now().plus(lifetime)))

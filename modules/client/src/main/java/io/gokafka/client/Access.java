@@ -101,7 +101,12 @@ public final class Access {
 
     /** Whether a user has a right, and why; see {@link CheckAccess}. */
     public CheckAccess.Result check(String user, String host, Right right) {
-        return caller.ask(new CheckAccess(user, host, right));
+        return check(user, List.of(), host, right);
+    }
+
+    /** The same for a user whose OAuth token names some groups. */
+    public CheckAccess.Result check(String user, List<String> groups, String host, Right right) {
+        return caller.ask(new CheckAccess(user, host, right, groups));
     }
 
     /** Sets some quotas of an entity, and takes others away. */

@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.security.Right;
+import java.util.List;
 
 /**
  * Asks whether a user has a right, and why. Fails with {@code SECURITY_DISABLED} where security is off.
@@ -8,8 +9,19 @@ import io.gokafka.api.security.Right;
  * @param user the user's name
  * @param host the IP address that it connects from; with {@code *}, only rules for all hosts count
  * @param right what it wants to do
+ * @param groups the groups of the identity provider that the user's token names
  */
-public record CheckAccess(String user, String host, Right right) implements Request<CheckAccess.Result> {
+public record CheckAccess(String user, String host, Right right, List<String> groups)
+        implements Request<CheckAccess.Result> {
+    public CheckAccess {
+        groups = List.copyOf(groups);
+    }
+
+    /** For a user without groups. */
+    public CheckAccess(String user, String host, Right right) {
+        this(user, host, right, List.of());
+    }
+
     @Override
     public Destination.AnyBroker destination() {
         return new Destination.AnyBroker();

@@ -3,7 +3,7 @@ package io.gokafka.api.security;
 /**
  * A rule that allows or denies an operation, as an ACL binding of Apache Kafka. A rule that denies wins over all that allow.
  *
- * @param principal {@code User:NAME}, or {@code User:*} for all users
+ * @param principal {@code User:NAME}, {@code User:*} for all users, or {@code Group:NAME} for the OAuth tokens that name this group
  * @param host the client's IP address, or {@code *}
  * @param allows false when the rule denies
  * @param operation what is allowed or denied
@@ -25,6 +25,9 @@ public record Acl(
     /** What stands before a user's name in a principal. */
     public static final String USER = "User:";
 
+    /** What stands before the name of a group of the identity provider in a principal. */
+    public static final String GROUP = "Group:";
+
     /**
      * A rule that allows something from all hosts.
      *
@@ -35,6 +38,11 @@ public record Acl(
         boolean prefixed = pattern.length() > 1 && pattern.endsWith(ANY);
         String name = prefixed ? pattern.substring(0, pattern.length() - 1) : pattern;
         return new Acl(USER + user, ANY, true, operation, type, name, prefixed);
+    }
+
+    /** The same rule for another principal, such as {@code Group:billing}. */
+    public Acl withPrincipal(String other) {
+        return new Acl(other, host, allows, operation, type, name, prefixed);
     }
 
     /** The same rule for one IP address. */

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSession;
  * {@code UNAUTHENTICATED} for wrong credentials, and a retriable one when the broker cannot tell now.
  */
 public interface Logins {
-    /** The SASL mechanisms that are on. Those that send a secret as it is are offered over TLS only. */
+    /** The SASL mechanisms that are on. Those that send a secret as it is are offered only if TLS or the network protects the connection. */
     List<String> mechanisms(boolean encrypted);
 
     /** Begins a login by one of the {@link #mechanisms}. */

@@ -2,6 +2,7 @@ package io.gokafka.api.security;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Who a client has proved to be. Sessions come from {@link Logins}; a transport puts one into the context of each request.
@@ -12,8 +13,16 @@ public interface Session {
     /** A client that has not logged in. Rules name it {@code User:ANONYMOUS}. */
     Session ANONYMOUS = () -> "ANONYMOUS";
 
+    /** Stands for the groups of a token that the broker does not read. Each group's denials hold then, and no group's grants. */
+    String UNKNOWN_GROUPS = "*";
+
     /** The user's name. */
     String user();
+
+    /** The groups of the identity provider that the client's token names. A password or a certificate has no groups. */
+    default Set<String> groups() {
+        return Set.of();
+    }
 
     /** Whether the client has shown the certificate of a broker. */
     default boolean isBroker() {

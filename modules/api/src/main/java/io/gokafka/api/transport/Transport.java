@@ -4,6 +4,7 @@ import io.gokafka.api.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -31,9 +32,14 @@ public interface Transport extends AutoCloseable {
         return Map.of();
     }
 
-    /** The addresses at which it serves clients without TLS. The broker warns of those that other machines reach. */
+    /** The addresses at which it serves clients without TLS, except where a setting allows logins without TLS. The broker warns of those that other machines reach. */
     default List<HostPort> plainAddresses() {
         return List.of(boundAddress());
+    }
+
+    /** The values of {@code security.protocol} with which Kafka's clients can connect, each with its SASL mechanisms. Asked once, after the start. */
+    default Map<String, Set<String>> kafkaProtocols() {
+        return Map.of();
     }
 
     /**

@@ -230,6 +230,7 @@ public final class BrokerStartup {
             endpoints.put(provider.name(), transport.advertisedAddress());
             transport.namedListeners().forEach((name, address) -> endpoints.put(provider.name() + "." + name, address));
             transport.plainAddresses().forEach(address -> open.add(provider.name(), address));
+            security.addKafkaProtocols(transport.kafkaProtocols());
             transports.add(transport);
         }
         transports.forEach(transport -> transport.offerForeignConnectionsTo(

@@ -3,6 +3,7 @@ package io.gokafka.cli.manifest;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Principals;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ResourceType;
@@ -36,10 +37,14 @@ final class AccessReader {
 
     private static Manifest.User user(Yaml.Entry entry, Path file) {
         String name = entry.key();
-        if (name.isEmpty() || name.startsWith(Acl.USER)) {
+        if (name.isEmpty() || !name.equals(Principals.shortForm(Principals.parse(name)))) {
             throw entry.place().mistake("write the user's name, without '" + Acl.USER + "'");
         }
-        Yaml user = entry.value().only(List.of("password-file", "has-password", "allow", "deny", "quotas"));
+        Yaml user = entry.value()
+                .only(
+                        Principals.isGroup(name)
+                                ? List.of("allow", "deny")
+                                : List.of("password-file", "has-password", "allow", "deny", "quotas"));
         Optional<Path> password =
                 user.find("password-file").map(path -> path.place().parsed(() -> file.resolveSibling(path.text())));
         if (password.isPresent()) {
@@ -93,7 +98,7 @@ final class AccessReader {
         Optional<Yaml> pattern = rule.find("pattern");
         if (pattern.isPresent()) {
             return new Acl(
-                    Acl.USER + user,
+                    Principals.parse(user),
                     Acl.ANY,
                     true,
                     operation,
@@ -111,12 +116,13 @@ final class AccessReader {
                     .mistake("no topic is called '" + resource.text() + "'; a * may stand at the end only");
         }
         return Acl.allow(
-                user,
-                operation,
-                type,
-                type == ResourceType.CLUSTER && resource.text().equals("true")
-                        ? ResourceType.CLUSTER_NAME
-                        : resource.text());
+                        Acl.ANY,
+                        operation,
+                        type,
+                        type == ResourceType.CLUSTER && resource.text().equals("true")
+                                ? ResourceType.CLUSTER_NAME
+                                : resource.text())
+                .withPrincipal(Principals.parse(user));
     }
 
     static List<Manifest.Quota> quotas(Yaml users, Yaml others) {
@@ -127,7 +133,7 @@ final class AccessReader {
                     .filter(limits -> !limits.entries().isEmpty())
                     .ifPresent(limits -> add(
                             quotas,
-                            new QuotaEntity(Optional.of(entityName(user.key())), Optional.empty()),
+                            new QuotaEntity(Optional.of(entityName(Principals.nameOf(user.key()))), Optional.empty()),
                             limits.only(LIMITS)));
         }
         for (Yaml quota : others.items()) {

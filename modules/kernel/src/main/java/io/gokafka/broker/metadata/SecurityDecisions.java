@@ -6,6 +6,7 @@ import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Principals;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ResourceType;
@@ -41,6 +42,9 @@ public final class SecurityDecisions {
         if (request.add().stream().anyMatch(acl -> acl.type() == ResourceType.SUBJECT)) {
             state.level().require(FeatureLevel.SCHEMAS, "rules about subjects");
         }
+        if (addsGroups(request)) {
+            state.level().require(FeatureLevel.JGROUPS_RAFT, "ACLs for groups");
+        }
         checkAtOnce(request.add().size() + request.remove().size());
         List<Acl> all = state.view().security().acls();
         List<Acl> removed = all.stream()
@@ -52,6 +56,11 @@ public final class SecurityDecisions {
         return ClusterDecisions.decision(
                 unchanged ? List.of() : List.of(new AclsChanged(removed, request.add())),
                 new AlterAcls.Result(removed));
+    }
+
+    /** Whether a request adds an ACL for a group of the identity provider. */
+    public static boolean addsGroups(AlterAcls request) {
+        return request.add().stream().map(Acl::principal).anyMatch(Principals::isGroup);
     }
 
     /** Whether an ACL can be stored. */
@@ -66,11 +75,14 @@ public final class SecurityDecisions {
 
     /** Throws {@link RequestException} for an ACL that cannot be stored. */
     public static void check(Acl acl) {
-        if (!acl.principal().startsWith(Acl.USER)) {
-            throw invalid(
-                    "'" + Printable.text(acl.principal()) + "' is no principal: write User:NAME, or User:* for all");
+        boolean isOfGroup = Principals.isGroup(acl.principal());
+        if (isOfGroup
+                ? acl.principal().equals(Acl.GROUP + Acl.ANY)
+                : !acl.principal().startsWith(Acl.USER)) {
+            throw invalid("'" + Printable.text(acl.principal())
+                    + "' is no principal: write User:NAME, Group:NAME, or User:* for all");
         }
-        checkName("a user's name", acl.principal().substring(Acl.USER.length()));
+        checkName(isOfGroup ? "a group's name" : "a user's name", Principals.nameOf(acl.principal()));
         checkName("a resource's name", acl.name());
         checkName("a host", acl.host());
         if (acl.type() == ResourceType.CLUSTER && !acl.covers(ResourceType.CLUSTER_NAME)) {

@@ -19,6 +19,7 @@ import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.SecurityDecisions;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.security.BrokerSecurity;
+import io.gokafka.broker.security.GroupAclChecks;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.security.login.Users;
 import io.gokafka.broker.state.FeatureLevel;
@@ -49,12 +50,14 @@ final class SecurityHandlers {
     private final MetadataLeader leader;
     private final Users users;
     private final Authorizer authorizer;
+    private final GroupAclChecks groupAcls;
 
     SecurityHandlers(ClusterMetadata metadata, MetadataLeader leader, BrokerSecurity security) {
         this.metadata = metadata;
         this.leader = leader;
         this.users = security.users();
         this.authorizer = security.authorizer();
+        this.groupAcls = security.groupAcls();
     }
 
     void addTo(RequestRouter router) {
@@ -75,6 +78,10 @@ final class SecurityHandlers {
     private AlterAcls.Result alterAcls(AlterAcls request, RequestContext context) throws InterruptedException {
         checkOn(ErrorCode.SECURITY_DISABLED);
         checkLevel(FeatureLevel.SECURITY, "rules");
+        if (SecurityDecisions.addsGroups(request)) {
+            groupAcls.requireClaim();
+            checkLevel(FeatureLevel.JGROUPS_RAFT, "ACLs for groups");
+        }
         AlterAcls.Result result = leader.apply(request, () -> metadata.alterAcls(request), context);
         Set<Acl> gone = new HashSet<>(result.removed());
         request.add().forEach(gone::remove);

@@ -8,6 +8,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.AddressLimit;
+import io.gokafka.api.security.Logins;
 import io.gokafka.api.security.Rights;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.security.SecurityMode;
@@ -40,8 +41,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -62,6 +66,8 @@ public final class BrokerSecurity implements AutoCloseable {
     private final Authorizer authorizer;
     private final ClientQuotas quotas;
     private final Security ports;
+    private final GroupAclChecks groupAcls;
+    private final Map<String, Set<String>> kafkaProtocols = new ConcurrentHashMap<>();
     private final FeatureRules featureRules = new FeatureRules();
     private final OpenPorts openPorts = new OpenPorts();
     private final List<Worker> workers = new ArrayList<>();
@@ -97,13 +103,17 @@ public final class BrokerSecurity implements AutoCloseable {
                 client -> client.session().isBroker() || (mode != SecurityMode.REQUIRED && isPeer(client)),
                 System::nanoTime,
                 new UserMeters(settings.get(MonitoringKeys.METRICS), System::nanoTime));
+        Optional<BrokerLogins> logins = isOn
+                ? Optional.of(new BrokerLogins(settings, users, this::peerOf, isOpen, audit, clock))
+                : Optional.empty();
+        groupAcls = new GroupAclChecks(
+                settings,
+                () -> logins.filter(BrokerLogins::isGroupsClaimNeverSent).isPresent());
         int perAddress = settings.get(SecurityKeys.CONNECTIONS_PER_ADDRESS);
         ports = new Security(
                 mode,
                 certificates.map(Certificates::tls),
-                isOn
-                        ? Optional.of(new BrokerLogins(settings, users, this::peerOf, isOpen, audit, clock))
-                        : Optional.empty(),
+                logins.map(Logins.class::cast),
                 isOn ? authorizer : Rights.ALL,
                 quotas,
                 new ConnectionCounts(
@@ -190,9 +200,27 @@ public final class BrokerSecurity implements AutoCloseable {
         return certificates.map(Certificates::expiry);
     }
 
-    /** See {@link Certificates#warnings}. */
-    public List<String> certificateWarnings() {
-        return certificates.map(Certificates::warnings).orElse(List.of());
+    /** The checks of ACLs for groups. */
+    public GroupAclChecks groupAcls() {
+        return groupAcls;
+    }
+
+    /** Notes the {@link io.gokafka.api.transport.Transport#kafkaProtocols} of a transport that has started. */
+    public void addKafkaProtocols(Map<String, Set<String>> protocols) {
+        kafkaProtocols.putAll(protocols);
+    }
+
+    /** The security protocols at which this broker serves Kafka's clients, each with its SASL mechanisms. */
+    public Map<String, Set<String>> kafkaProtocols() {
+        return Map.copyOf(kafkaProtocols);
+    }
+
+    /** What an operator should know about certificates and ACLs, each with its remedy. */
+    public List<String> warnings() {
+        return Stream.concat(
+                        certificates.map(Certificates::warnings).orElse(List.of()).stream(),
+                        groupAcls.warnings(image.get().security()).stream())
+                .toList();
     }
 
     /** See {@link Certificates#isCaOrClientExpiring}. */

@@ -95,7 +95,7 @@ public final class SecurityKeys {
             "sasl-mechanisms",
             String.join(",", ALL_MECHANISMS),
             "some of these, comma separated",
-            "How Kafka clients may log in. PLAIN and OAUTHBEARER are offered over TLS only, and OAUTHBEARER needs oauth-jwks.",
+            "How Kafka clients may log in. PLAIN and OAUTHBEARER need TLS or kafka-allow-sasl-plaintext, and OAUTHBEARER needs oauth-jwks.",
             SecurityKeys::mechanisms);
 
     public static final ConfigKey<Optional<Path>> INITIAL_USERS = file(
@@ -131,6 +131,11 @@ public final class SecurityKeys {
 
     public static final ConfigKey<String> USER_CLAIM =
             ConfigKey.text("oauth-user-claim", "sub", "The claim of a token that has the user's name.");
+
+    public static final ConfigKey<String> GROUPS_CLAIM = ConfigKey.text(
+            "oauth-groups-claim",
+            "",
+            "The claim of a token that has the user's groups, such as groups or realm_access.roles. Enables ACLs for Group:NAME.");
 
     public static final ConfigKey<Integer> CONNECTIONS_PER_ADDRESS = ConfigKey.integer(
             "max-connections-per-address",
@@ -172,6 +177,7 @@ public final class SecurityKeys {
                 ISSUER,
                 AUDIENCE,
                 USER_CLAIM,
+                GROUPS_CLAIM,
                 CONNECTIONS_PER_ADDRESS,
                 AUDIT_LOG,
                 AUDIT_FORMAT);

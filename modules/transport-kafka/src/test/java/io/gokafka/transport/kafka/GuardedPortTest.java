@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
@@ -105,6 +106,30 @@ class GuardedPortTest {
         awaitRefusal("see kafka-max-connections");
         assertEquals(1, describe(loggedIn("admin"), 1));
         assertTrue(newest.isClosedByServer());
+    }
+
+    @Test
+    void loginsWithoutTlsFromOtherMachinesNeedAChoiceForThatListener() {
+        assertNoStart("set kafka-allow-sasl-plaintext=kafka-addr", "SASL_PLAINTEXT", "");
+        assertNoStart("has no such listener", "SASL_PLAINTEXT", "mesh");
+        assertNoStart("which is PLAINTEXT", "PLAINTEXT", "kafka-addr");
+    }
+
+    private void assertNoStart(String words, String protocol, String allowed) {
+        Settings settings = new Settings(
+                Map.of("kafka-addr", "0.0.0.0:0", "kafka-security", protocol, "kafka-allow-sasl-plaintext", allowed));
+        Security security = new Security(
+                SecurityMode.REQUIRED,
+                Optional.empty(),
+                Optional.of(new ByName()),
+                new AllButNobody(),
+                Quotas.NONE,
+                AddressLimit.NONE);
+        TransportContext context =
+                new TransportContext(new RefusingBroker(), settings, 1 << 20, TopicDirectory.EMPTY, security);
+        String refusal = assertThrows(ConfigException.class, () -> new KafkaTransportProvider().start(context))
+                .toString();
+        assertTrue(refusal.contains(words), refusal);
     }
 
     /** This listener may lack TLS only because it is on loopback. */

@@ -3,12 +3,12 @@ package io.gokafka.cli.command.apply;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeConfig;
-import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
+import io.gokafka.api.security.Principals;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.admin.OwnSettings;
 import io.gokafka.cli.command.shared.ClientAccess;
@@ -65,16 +65,18 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
     }
 
     Set<String> usersWithPassword() {
-        return client.access().users().stream().map(DescribeUsers.User::name).collect(Collectors.toSet());
+        return client.access().users().stream()
+                .map(user -> Principals.shortForm(Acl.USER + user.name()))
+                .collect(Collectors.toSet());
     }
 
-    /** By the user's name. */
+    /** By the short form of the principal. */
     Map<String, List<Acl>> acls() {
         return client.access().rules(AclFilter.ALL).stream()
                 .sorted(Comparator.comparing(Acl::type)
                         .thenComparing(Acl::pattern)
                         .thenComparing(Acl::host)
                         .thenComparing(Acl::operation))
-                .collect(Collectors.groupingBy(acl -> acl.principal().substring(Acl.USER.length())));
+                .collect(Collectors.groupingBy(acl -> Principals.shortForm(acl.principal())));
     }
 }

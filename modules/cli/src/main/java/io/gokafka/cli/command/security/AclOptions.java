@@ -99,9 +99,10 @@ final class AclOptions {
     }
 
     /** The rules that allow what the flags say. */
-    List<Acl> rules(String user) {
+    List<Acl> rules(String principal) {
         return rights().stream()
-                .map(right -> Acl.allow(user, right.operation(), right.type(), pattern(right))
+                .map(right -> Acl.allow(Acl.ANY, right.operation(), right.type(), pattern(right))
+                        .withPrincipal(principal)
                         .from(host))
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.gokafka.cli.command.security;
 
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
+import io.gokafka.api.security.Principals;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.text.JsonWriter;
 import java.util.List;
@@ -18,9 +19,14 @@ final class AclViews {
         return user.replaceFirst("^" + Acl.USER, "");
     }
 
-    static AclFilter ofUser(String user) {
+    /** The only plain argument, which may also be {@code Group:NAME}. */
+    static String principal(Invocation invocation) {
+        return Principals.parse(invocation.plain().last("USER"));
+    }
+
+    static AclFilter of(String principal) {
         return new AclFilter(
-                Optional.of(Acl.USER + user),
+                Optional.of(principal),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -21,7 +21,7 @@ abstract class AclsAddCommand extends ClientCommand {
 
     @Override
     public ExitCode run(Invocation invocation) {
-        List<Acl> rules = options.rules(AclViews.user(invocation)).stream()
+        List<Acl> rules = options.rules(AclViews.principal(invocation)).stream()
                 .map(rule -> allows ? rule : rule.denied())
                 .toList();
         try (GokafkaClient client = connection.connect(invocation)) {

@@ -1,8 +1,11 @@
 package io.gokafka.cli.command.security;
 
+import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.CheckAccess;
+import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Principals;
 import io.gokafka.api.security.Right;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
@@ -11,6 +14,7 @@ import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.client.GokafkaClient;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,22 +27,33 @@ import java.util.stream.Stream;
         examples = "gokafka acls check billing --topic orders --read",
         details = "The command names the deciding or missing ACL. The exit code is 1 if the operation is denied.")
 public final class AclsCheckCommand extends ClientCommand {
+    @Parameter(
+            names = "--member-of",
+            order = 30,
+            placeholder = "NAME",
+            description = "A group that the user's OAuth token names; may be repeated")
+    private List<String> memberOf = new ArrayList<>();
+
     @ParametersDelegate
     private final AclOptions options = new AclOptions();
 
     @Override
     public ExitCode run(Invocation invocation) {
-        String user = AclViews.user(invocation);
+        String who = Principals.shortForm(AclViews.principal(invocation));
+        String user = Principals.isGroup(who) ? Acl.ANY : Principals.nameOf(who);
+        List<String> groups = Stream.concat(Stream.of(who).filter(Principals::isGroup), memberOf.stream())
+                .map(Principals::nameOf)
+                .toList();
         List<Right> rights =
                 options.rights().stream().flatMap(AclsCheckCommand::single).toList();
         Map<Right, CheckAccess.Result> verdicts = new LinkedHashMap<>();
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
-            rights.forEach(right -> verdicts.put(right, client.access().check(user, options.host(), right)));
+            rights.forEach(right -> verdicts.put(right, client.access().check(user, groups, options.host(), right)));
         }
         StringJoiner lines = new StringJoiner("\n");
         verdicts.forEach(
-                (right, verdict) -> lines.add((verdict.allowed() ? "yes: " + user + " has " : "no: " + user + " lacks ")
+                (right, verdict) -> lines.add((verdict.allowed() ? "yes: " + who + " has " : "no: " + who + " lacks ")
                         + right + "; " + verdict.reason()));
         output.showLine(invocation.out(), lines.toString(), json -> json(json, verdicts));
         return verdicts.values().stream().allMatch(CheckAccess.Result::allowed) ? ExitCode.OK : ExitCode.FAILED;

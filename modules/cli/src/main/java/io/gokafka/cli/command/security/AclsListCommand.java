@@ -3,6 +3,7 @@ package io.gokafka.cli.command.security;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
+import io.gokafka.api.security.Principals;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
@@ -32,7 +33,7 @@ public final class AclsListCommand extends ClientCommand {
 
     @Override
     public ExitCode run(Invocation invocation) {
-        AclFilter filter = invocation.plain().left() == 0 ? AclFilter.ALL : AclViews.ofUser(AclViews.user(invocation));
+        AclFilter filter = invocation.plain().left() == 0 ? AclFilter.ALL : AclViews.of(AclViews.principal(invocation));
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
             List<Acl> rules = client.access().rules(filter).stream()
@@ -55,7 +56,7 @@ public final class AclsListCommand extends ClientCommand {
     private static Table table(List<Acl> rules) {
         Table table = Table.of("USER", "RULE", "OPERATION", "RESOURCE", "NAME", "HOST");
         rules.forEach(acl -> table.row(
-                acl.principal().substring(Acl.USER.length()),
+                Principals.shortForm(acl.principal()),
                 acl.allows() ? "allow" : "deny",
                 acl.operation().text(),
                 acl.type().text(),

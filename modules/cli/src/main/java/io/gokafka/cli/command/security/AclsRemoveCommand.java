@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
+import io.gokafka.api.security.Principals;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
@@ -28,21 +29,21 @@ public final class AclsRemoveCommand extends ClientCommand {
 
     @Override
     public ExitCode run(Invocation invocation) {
-        String user = AclViews.user(invocation);
+        String principal = AclViews.principal(invocation);
         if (everything && (deny || !options.isEmpty())) {
             throw CliException.usage(
                     "--everything removes all rules of the user: leave it out, or the flags that choose some");
         }
         List<AclFilter> filters = everything
-                ? List.of(AclViews.ofUser(user))
-                : options.rules(user).stream()
+                ? List.of(AclViews.of(principal))
+                : options.rules(principal).stream()
                         .map(rule -> AclFilter.of(deny ? rule.denied() : rule))
                         .toList();
         try (GokafkaClient client = connection.connect(invocation)) {
             List<Acl> removed = client.access().removeRules(filters);
             if (removed.isEmpty()) {
-                throw CliException.failed(
-                        "there is no such rule; 'gokafka acls list " + user + "' shows those that there are");
+                throw CliException.failed("there is no such rule; 'gokafka acls list " + Principals.shortForm(principal)
+                        + "' shows those that there are");
             }
             output.showLine(invocation.out(), AclViews.lines("removed", removed), json -> AclViews.json(json, removed));
         }

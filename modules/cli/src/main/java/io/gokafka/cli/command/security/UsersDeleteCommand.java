@@ -1,5 +1,6 @@
 package io.gokafka.cli.command.security;
 
+import io.gokafka.api.security.Acl;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
@@ -20,7 +21,7 @@ public final class UsersDeleteCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) {
         String user = AclViews.user(invocation);
         try (GokafkaClient client = connection.connect(invocation)) {
-            int rules = client.access().rules(AclViews.ofUser(user)).size();
+            int rules = client.access().rules(AclViews.of(Acl.USER + user)).size();
             boolean hasPassword = client.access().users().stream()
                     .anyMatch(each -> each.name().equals(user));
             client.access().deleteUser(user);

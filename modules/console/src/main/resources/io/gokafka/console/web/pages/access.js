@@ -71,7 +71,7 @@ function AddRule() {
   };
   return html`
     <${Change} label="Add rule" submit="Add" primary action=${add}>
-      <${Field} label="User" name="user" required hint="* is every user." />
+      <${Field} label="User" name="user" required hint="* is every user. Group:NAME is a group of the identity provider." />
       <${Field} label="Rule" name="deny" options=${{ false: 'allow', true: 'deny' }} />
       <${Field} label="Resource" name="resource" options=${asOptions(Object.keys(OPERATIONS))} value=${resource} onInput=${({ target }) => setResource(target.value)} />
       ${resource !== 'cluster' && html`<${Field} label="Name" name="name" required hint="orders* is all that begin so, and * is all." />`}

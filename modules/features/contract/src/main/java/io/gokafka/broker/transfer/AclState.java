@@ -6,6 +6,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Principals;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.SecurityMode;
@@ -142,7 +143,8 @@ record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
             boolean hasLeft = acl.type() == ResourceType.TOPIC
                     && terms.promoted().stream().anyMatch(acl::covers)
                     && terms.copies().keySet().stream().noneMatch(acl::covers);
-            boolean isKnown = state.knowsSubjects() || acl.type() != ResourceType.SUBJECT;
+            boolean isKnown =
+                    state.isOfGokafka() || (acl.type() != ResourceType.SUBJECT && !Principals.isGroup(acl.principal()));
             if (isKnown && !hasLeft && SecurityDecisions.isAllowed(acl)) {
                 followed.put(acl, true);
             }

@@ -2,9 +2,12 @@ package io.gokafka.broker.security.access;
 
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Principals;
 import io.gokafka.api.security.Right;
+import io.gokafka.api.security.Session;
 import io.gokafka.broker.text.Hosts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +18,7 @@ import java.util.stream.Stream;
 /** The rules by principal and resource, so that a check takes a few look-ups however many there are. Immutable. */
 final class AclIndex {
     /** The rules of one principal by the names that they have, and the lengths of the prefixes among those. */
-    private record Rules(Map<String, List<Acl>> byName, int[] prefixLengths) {
+    private record Rules(Map<String, List<Acl>> byName, int[] prefixLengths, boolean allowsAnything) {
         static Rules of(List<Acl> acls) {
             return new Rules(
                     acls.stream().collect(Collectors.groupingBy(Acl::name)),
@@ -23,7 +26,8 @@ final class AclIndex {
                             .filter(Acl::prefixed)
                             .mapToInt(acl -> acl.name().length())
                             .distinct()
-                            .toArray());
+                            .toArray(),
+                    acls.stream().anyMatch(Acl::allows));
         }
 
         void addCandidates(String name, List<Acl> found) {
@@ -41,18 +45,27 @@ final class AclIndex {
 
     private final List<Acl> source;
     private final Map<String, Rules> byUser;
-    private final Set<String> usersWithRights;
+    private final Map<String, Rules> byGroup;
 
     AclIndex(List<Acl> acls) {
         source = acls;
-        usersWithRights = acls.stream()
-                .filter(Acl::allows)
-                .map(acl -> acl.principal().substring(Acl.USER.length()))
-                .collect(Collectors.toSet());
-        byUser = acls.stream()
-                .collect(Collectors.groupingBy(
-                        acl -> acl.principal().substring(Acl.USER.length()),
-                        Collectors.collectingAndThen(Collectors.toList(), Rules::of)));
+        byUser = byName(acls.stream().filter(acl -> !isOfGroup(acl)));
+        byGroup = new HashMap<>(byName(acls.stream().filter(AclIndex::isOfGroup)));
+        byGroup.put(
+                Session.UNKNOWN_GROUPS,
+                Rules.of(acls.stream()
+                        .filter(acl -> isOfGroup(acl) && !acl.allows())
+                        .toList()));
+    }
+
+    private static boolean isOfGroup(Acl acl) {
+        return Principals.isGroup(acl.principal());
+    }
+
+    private static Map<String, Rules> byName(Stream<Acl> acls) {
+        return acls.collect(Collectors.groupingBy(
+                acl -> Principals.nameOf(acl.principal()),
+                Collectors.collectingAndThen(Collectors.toList(), Rules::of)));
     }
 
     @SuppressWarnings("ReferenceEquality") // the list is the same object until it changes, and may be long
@@ -61,15 +74,35 @@ final class AclIndex {
     }
 
     /** Whether some rule allows the user something. */
-    boolean allowsAnything(String user) {
-        return usersWithRights.contains(user) || usersWithRights.contains(Acl.ANY);
+    boolean allowsAnything(String user, Set<String> groups) {
+        return byUser.getOrDefault(user, NONE).allowsAnything()
+                || byUser.getOrDefault(Acl.ANY, NONE).allowsAnything()
+                || ofGroups(groups).stream().anyMatch(Rules::allowsAnything);
+    }
+
+    /** A token may name thousands of groups, and so may the rules. The smaller set is walked. */
+    private List<Rules> ofGroups(Set<String> groups) {
+        if (groups.isEmpty()) {
+            return List.of();
+        }
+        List<Rules> found = new ArrayList<>();
+        for (String group : groups.size() < byGroup.size() ? groups : byGroup.keySet()) {
+            Rules rules = byGroup.get(group);
+            if (rules != null && groups.contains(group)) {
+                found.add(rules);
+            }
+        }
+        return found;
     }
 
     /** The rule that decides: one that denies, else one that allows, else none. */
-    Optional<Acl> deciding(String user, String host, Right right) {
+    Optional<Acl> deciding(String user, Set<String> groups, String host, Right right) {
         List<Acl> candidates = new ArrayList<>();
         byUser.getOrDefault(user, NONE).addCandidates(right.name(), candidates);
         byUser.getOrDefault(Acl.ANY, NONE).addCandidates(right.name(), candidates);
+        if (!groups.isEmpty()) {
+            ofGroups(groups).forEach(rules -> rules.addCandidates(right.name(), candidates));
+        }
         Acl allowing = null;
         for (Acl acl : candidates) {
             if (applies(acl, host, right)) {
@@ -104,13 +137,40 @@ final class AclIndex {
                 && Hosts.covers(acl.host(), host);
     }
 
-    /** Whether there could be a topic that the user may write to. A pattern is tried with a name that no literal rule can have. */
-    boolean writesSomeTopic(String user, String host) {
-        return Stream.of(user, Acl.ANY)
-                .flatMap(each -> byUser.getOrDefault(each, NONE).byName().values().stream())
+    /** Whether there could be a topic that the user may write to. */
+    boolean writesSomeTopic(String user, Set<String> groups, String host) {
+        return sampleRights(user, groups, Operation.WRITE).anyMatch(right -> allows(user, groups, host, right));
+    }
+
+    boolean allows(String user, Set<String> groups, String host, Right right) {
+        return deciding(user, groups, host, right).filter(Acl::allows).isPresent();
+    }
+
+    /** The rules of groups without which the user would get another verdict on some topic. */
+    List<Acl> decisiveOfGroups(String user, Set<String> groups, String host, Operation operation) {
+        return sampleRights(user, groups, operation)
+                .flatMap(right ->
+                        deciding(user, groups, host, right)
+                                .filter(acl -> acl.allows() != allows(user, Set.of(), host, right))
+                                .stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A rule of any group about a right. */
+    Optional<Acl> ofAnyGroup(String host, Right right, boolean allows) {
+        return source.stream()
+                .filter(acl -> isOfGroup(acl) && acl.allows() == allows && applies(acl, host, right))
+                .findFirst();
+    }
+
+    /** One topic for each rule. A pattern is tried with a name that no literal rule can have. */
+    private Stream<Right> sampleRights(String user, Set<String> groups, Operation operation) {
+        return Stream.concat(
+                        Stream.of(user, Acl.ANY).map(each -> byUser.getOrDefault(each, NONE)),
+                        ofGroups(groups).stream())
+                .flatMap(rules -> rules.byName().values().stream())
                 .flatMap(List::stream)
-                .map(acl -> Right.topic(Operation.WRITE, acl.prefixed() ? acl.name() + "\0" : acl.name()))
-                .anyMatch(
-                        right -> deciding(user, host, right).filter(Acl::allows).isPresent());
+                .map(acl -> Right.topic(operation, acl.prefixed() ? acl.name() + "\0" : acl.name()));
     }
 }

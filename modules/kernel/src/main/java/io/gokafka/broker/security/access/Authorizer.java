@@ -4,6 +4,7 @@ import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
@@ -88,7 +89,8 @@ public final class Authorizer implements Rights {
 
     @Override
     public boolean hasAny(Session session) {
-        return hasAll(session) || (!isOfDeletedUser(session) && index().allowsAnything(session.user()));
+        return hasAll(session)
+                || (!isOfDeletedUser(session) && index().allowsAnything(session.user(), session.groups()));
     }
 
     @Override
@@ -101,16 +103,40 @@ public final class Authorizer implements Rights {
                             .isEmpty();
         }
         return !isOfDeletedUser(session)
-                && index().deciding(session.user(), Hosts.of(client.remote()), right)
-                        .filter(Acl::allows)
-                        .isPresent();
+                && index().allows(session.user(), session.groups(), Hosts.of(client.remote()), right);
+    }
+
+    /**
+     * For work that the brokers do later in a client's name. The brokers know a user's groups only while the token lasts, so such work has the
+     * rights of the user alone. Throws {@link RequestException} when only a group gives the client the right.
+     *
+     * @param work in the plural, such as "dead letters"
+     */
+    public void refuseIfOnlyByGroup(RequestContext client, Right right, String request, String work) {
+        String user = client.session().user();
+        if (!hasAll(client)
+                && has(client, right)
+                && !index().allows(user, Set.of(), Hosts.of(client.remote()), right)) {
+            String message = Printable.message(work + " outlast a token, and user '" + user + "' has the right "
+                    + shortened(right) + " only through a group: give the user this right by 'gokafka acls allow "
+                    + user + "', or make the change as a user who has the right itself");
+            throw new RequestException(refuse(client, right, request, message).code(), message);
+        }
+    }
+
+    /** The ACLs of a client's groups without which the client would get another verdict for an operation on some topic. */
+    public List<Acl> decisiveGroupAcls(RequestContext client, Operation operation) {
+        Session session = client.session();
+        return hasAll(session) || session.groups().isEmpty()
+                ? List.of()
+                : index().decisiveOfGroups(session.user(), session.groups(), Hosts.of(client.remote()), operation);
     }
 
     @Override
     public boolean isDenied(RequestContext client, Right right) {
         return hasAll(client)
                 ? !has(client, right)
-                : index().deciding(client.session().user(), Hosts.of(client.remote()), right)
+                : index().deciding(client.session().user(), client.session().groups(), Hosts.of(client.remote()), right)
                         .filter(acl -> !acl.allows())
                         .isPresent();
     }
@@ -122,7 +148,10 @@ public final class Authorizer implements Rights {
     boolean writesSomeTopic(RequestContext client) {
         return hasAll(client)
                 || (!isOfDeletedUser(client.session())
-                        && index().writesSomeTopic(client.session().user(), Hosts.of(client.remote())));
+                        && index().writesSomeTopic(
+                                        client.session().user(),
+                                        client.session().groups(),
+                                        Hosts.of(client.remote())));
     }
 
     @Override
@@ -193,20 +222,35 @@ public final class Authorizer implements Rights {
             return new CheckAccess.Result(true, "clients without a login have all rights until security=required");
         }
         Right right = question.right();
-        Optional<Acl> deciding = index().deciding(question.user(), question.host(), right);
+        Set<String> groups = Set.copyOf(question.groups());
+        Optional<Acl> deciding = index().deciding(question.user(), groups, question.host(), right);
         if (right.type() == ResourceType.TOPIC && right.operation() == Operation.CREATE) {
             Optional<Acl> onCluster = index().deciding(
-                            question.user(), question.host(), Right.cluster(Operation.CREATE))
+                            question.user(), groups, question.host(), Right.cluster(Operation.CREATE))
                     .filter(Acl::allows);
             deciding = onCluster.isPresent() ? onCluster : deciding;
         }
         String deleted = isDeleted.test(question.user())
                 ? "; but the user was deleted, so only an OAuth token has this user's rights until 'gokafka users create'"
                 : "";
-        return deciding.map(acl ->
-                        new CheckAccess.Result(acl.allows(), "by the rule: " + acl + (acl.allows() ? deleted : "")))
-                .orElseGet(() -> new CheckAccess.Result(
-                        false, "this rule is missing: allow " + Acl.USER + question.user() + " " + right));
+        boolean allows = deciding.filter(Acl::allows).isPresent();
+        String reason = deciding.map(acl -> "by the rule: " + acl + (allows ? deleted : ""))
+                .orElseGet(() -> "this rule is missing: allow " + principalOf(question) + " " + right);
+        Optional<Acl> ofGroup = groups.isEmpty() && (allows || deciding.isEmpty())
+                ? index().ofAnyGroup(question.host(), right, !allows)
+                : Optional.empty();
+        return new CheckAccess.Result(
+                allows,
+                reason
+                        + ofGroup.map(acl -> "; the groups of a token can change this, as by the rule: " + acl)
+                                .orElse(""));
+    }
+
+    /** A question about a group names all users and that group. */
+    private static String principalOf(CheckAccess question) {
+        return question.user().equals(Acl.ANY) && !question.groups().isEmpty()
+                ? Acl.GROUP + question.groups().getFirst()
+                : Acl.USER + question.user();
     }
 
     private static AuditEvent event(

@@ -6,8 +6,11 @@ import io.gokafka.api.security.Session;
 import io.gokafka.broker.security.audit.Audit;
 import io.gokafka.broker.security.audit.AuditEvent;
 import io.gokafka.broker.text.Hosts;
+import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** One login of one client: slows it down if need be, and logs its outcome. For one thread. */
@@ -55,8 +58,10 @@ record Attempt(String mechanism, String remote, Slowdown slowdown, Audit audit) 
     }
 
     private Session allowed(Session session) {
-        audit.repeated(
-                new AuditEvent(true, session.user(), Hosts.of(remote), "", "Login", Optional.empty(), mechanism));
+        Set<String> groups = new TreeSet<>(session.groups());
+        groups.remove(Session.UNKNOWN_GROUPS);
+        String detail = mechanism + (groups.isEmpty() ? "" : ", groups " + Printable.text(groups.toString()));
+        audit.repeated(new AuditEvent(true, session.user(), Hosts.of(remote), "", "Login", Optional.empty(), detail));
         return session;
     }
 

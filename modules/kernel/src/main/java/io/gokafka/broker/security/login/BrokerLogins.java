@@ -96,6 +96,11 @@ public final class BrokerLogins implements Logins {
         };
     }
 
+    /** Whether tokens have logged in, and none has had the claim of {@code oauth-groups-claim}. */
+    public boolean isGroupsClaimNeverSent() {
+        return tokens.filter(each -> each.groups().isNeverSent()).isPresent();
+    }
+
     private String nonce() {
         byte[] bytes = new byte[20];
         random.nextBytes(bytes);

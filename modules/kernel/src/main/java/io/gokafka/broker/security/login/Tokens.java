@@ -49,6 +49,7 @@ final class Tokens {
     private final List<String> issuers;
     private final List<String> audience;
     private final String userClaim;
+    private final TokenGroups groups;
     private final InstantSource clock;
     private volatile boolean sourceIsDown;
 
@@ -56,6 +57,7 @@ final class Tokens {
     Tokens(Settings settings, InstantSource clock) {
         this.clock = clock;
         userClaim = settings.get(SecurityKeys.USER_CLAIM);
+        groups = new TokenGroups(settings.get(SecurityKeys.GROUPS_CLAIM));
         audience = settings.get(SecurityKeys.AUDIENCE);
         String issuer = settings.get(SecurityKeys.ISSUER);
         if (issuer.isEmpty() || audience.isEmpty()) {
@@ -96,6 +98,10 @@ final class Tokens {
         SignedJWT token = CryptoThreads.CLIENT_HANDSHAKES.call(source, () -> parse(text));
         List<JWK> candidates = keysFor(token.getHeader());
         return CryptoThreads.CLIENT_HANDSHAKES.call(source, () -> session(verified(token, candidates)));
+    }
+
+    TokenGroups groups() {
+        return groups;
     }
 
     private static SignedJWT parse(String text) {
@@ -174,7 +180,8 @@ final class Tokens {
                 && claims.getNotBeforeTime().toInstant().isAfter(clock.instant().plus(CLOCK_SKEW))) {
             throw invalid("its nbf is " + claims.getNotBeforeTime().toInstant() + ", in the future; check the clocks");
         }
-        Session session = new Expiring(user, claims.getExpirationTime().toInstant(), clock);
+        Session session = new Expiring(
+                user, groups.of(claims.getClaims()), claims.getExpirationTime().toInstant(), clock);
         session.ended().ifPresent(why -> {
             throw new Refusal(why);
         });
@@ -198,7 +205,7 @@ final class Tokens {
         return value == null ? "missing" : "'" + Printable.text(value.toString()) + "'";
     }
 
-    private record Expiring(String user, Instant expiry, InstantSource clock) implements Session {
+    private record Expiring(String user, Set<String> groups, Instant expiry, InstantSource clock) implements Session {
         @Override
         public Optional<Duration> lifetime() {
             return Optional.of(Duration.between(clock.instant(), expiry));

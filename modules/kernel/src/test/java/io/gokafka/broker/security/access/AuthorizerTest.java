@@ -7,9 +7,11 @@ import static io.gokafka.api.security.Operation.WRITE;
 import static io.gokafka.api.security.ResourceType.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
@@ -76,6 +78,65 @@ class AuthorizerTest {
         assertFalse(authorizer.hasAny(deleted.session()));
         assertTrue(authorizer.has(ANN.with(new ByCertificate("bob")), Right.topic(READ, "orders")));
     }
+
+    @Test
+    void aGroupsGrantAndDenialHoldForItsMembersOnly() {
+        Authorizer authorizer = authorizer(
+                SecurityMode.REQUIRED,
+                Acl.allow("*", ALL, TOPIC, "orders*").withPrincipal("Group:shop"),
+                ORDERS.withPrincipal("Group:guests").denied(),
+                ORDERS.withPrincipal("User:Group:old"));
+        Right read = Right.topic(READ, "orders");
+        assertTrue(authorizer.has(member("shop"), read));
+        assertTrue(authorizer.has(member("a", "b", "c", "shop"), read));
+        assertTrue(authorizer.writesSomeTopic(member("shop"))
+                && authorizer.hasAny(member("shop").session()));
+        assertFalse(authorizer.has(member("shop", "guests"), read));
+        assertTrue(authorizer.isDenied(member("guests"), read));
+        assertFalse(authorizer.hasAny(member("guests", "old").session()));
+        assertFalse(authorizer.has(ANN.with(() -> "shop"), read) || authorizer.has(ANN.with(() -> "Group:shop"), read));
+        assertTrue(authorizer.has(ANN.with(() -> "Group:old"), read));
+    }
+
+    @Test
+    void unknownGroupsGetEachDenialAndNoGrant() {
+        Authorizer authorizer = authorizer(
+                SecurityMode.REQUIRED,
+                ORDERS,
+                Acl.allow("*", ALL, TOPIC, "*").withPrincipal("Group:shop"),
+                Acl.allow("*", READ, TOPIC, "orders-eu")
+                        .withPrincipal("Group:guests")
+                        .denied());
+        assertEquals(
+                List.of("orders"),
+                Stream.of("orders", "orders-eu", "other")
+                        .filter(topic -> authorizer.has(member(Session.UNKNOWN_GROUPS), Right.topic(READ, topic)))
+                        .toList());
+    }
+
+    @Test
+    void lastingWorkCannotRestOnAGroup() {
+        Acl grant = Acl.allow("*", READ, TOPIC, "*").withPrincipal("Group:shop");
+        Acl denial = Acl.allow("*", READ, TOPIC, "orders-eu")
+                .withPrincipal("Group:guests")
+                .denied();
+        Acl idle = Acl.allow("*", READ, TOPIC, "bank*")
+                .withPrincipal("Group:guests")
+                .denied();
+        Authorizer authorizer = authorizer(SecurityMode.REQUIRED, ORDERS, grant, denial, idle);
+        authorizer.refuseIfOnlyByGroup(member("shop"), Right.topic(READ, "orders"), "", "schedules");
+        assertThrows(
+                RequestException.class,
+                () -> authorizer.refuseIfOnlyByGroup(member("shop"), Right.topic(READ, "other"), "", "schedules"));
+        assertEquals(List.of(grant), authorizer.decisiveGroupAcls(member("shop"), READ));
+        assertEquals(List.of(denial), authorizer.decisiveGroupAcls(member("guests"), READ));
+    }
+
+    private static RequestContext member(String... groups) {
+        return ANN.with(new Member("ann", Set.of(groups)));
+    }
+
+    private record Member(String user, Set<String> groups) implements Session {}
 
     private record ByCertificate(String user) implements Session {
         @Override

@@ -5,6 +5,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Logins;
 import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.Session;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Login {
     private final Optional<Logins> logins;
+    private final List<String> mechanisms;
     private final boolean encrypted;
     private final String remote;
     private volatile Optional<Session> session;
@@ -30,8 +32,14 @@ public final class Login {
     private volatile boolean isUnframed;
     private boolean hasFailed;
 
-    private Login(Optional<Logins> logins, boolean encrypted, String remote, Optional<Session> session) {
+    private Login(
+            Optional<Logins> logins,
+            List<String> mechanisms,
+            boolean encrypted,
+            String remote,
+            Optional<Session> session) {
         this.logins = logins;
+        this.mechanisms = mechanisms;
         this.encrypted = encrypted;
         this.remote = remote;
         this.session = session;
@@ -39,12 +47,12 @@ public final class Login {
 
     /** Of a listener without SASL: the client is anonymous, or known by its certificate. */
     public static Login as(Session session) {
-        return new Login(Optional.empty(), false, "", Optional.of(session));
+        return new Login(Optional.empty(), List.of(), false, "", Optional.of(session));
     }
 
     /** Of a listener with SASL. */
-    public static Login bySasl(Logins logins, boolean encrypted, String remote) {
-        return new Login(Optional.of(logins), encrypted, remote, Optional.empty());
+    public static Login bySasl(Logins logins, List<String> mechanisms, boolean encrypted, String remote) {
+        return new Login(Optional.of(logins), mechanisms, encrypted, remote, Optional.empty());
     }
 
     /** Empty until the first login is complete. */
@@ -80,7 +88,7 @@ public final class Login {
         if (logins.isEmpty() || exchange != null) {
             return response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code());
         }
-        response.setMechanisms(logins.get().mechanisms(encrypted));
+        response.setMechanisms(mechanisms);
         if (!response.mechanisms().contains(request.mechanism())) {
             logins.get()
                     .refused(

@@ -8,6 +8,7 @@ import io.gokafka.api.tls.TlsChannel;
 import io.gokafka.transport.kafka.api.Login;
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -17,11 +18,23 @@ import javax.net.ssl.SSLSession;
  *
  * @param endpoint the listener's name in a broker's description
  * @param needsCertificate whether SSL refuses clients without a certificate
+ * @param trustsNetwork whether the operator has declared that something else than the broker protects the traffic
  */
-record Entrance(String endpoint, Protocol protocol, boolean needsCertificate, Security security) {
-    /** The same rules for a client that is told the addresses of another listener. */
+record Entrance(
+        String endpoint, Protocol protocol, boolean needsCertificate, boolean trustsNetwork, Security security) {
+    /** The same rules for a client of another port. The trust in the network holds for one port only. */
     Entrance at(String otherEndpoint) {
-        return new Entrance(otherEndpoint, protocol, needsCertificate, security);
+        return new Entrance(otherEndpoint, protocol, needsCertificate, false, security);
+    }
+
+    /** Whether a password or a token may be sent as it is. */
+    boolean isProtected() {
+        return protocol.hasTls() || trustsNetwork;
+    }
+
+    /** The SASL mechanisms that clients are offered. */
+    List<String> mechanisms() {
+        return protocol.hasSasl() ? security.logins().orElseThrow().mechanisms(isProtected()) : List.of();
     }
 
     /** TLS over an accepted connection, if the listener has it. Nothing is sent yet. */
@@ -47,7 +60,7 @@ record Entrance(String endpoint, Protocol protocol, boolean needsCertificate, Se
         Optional<SSLSession> handshake =
                 tls.isEmpty() ? Optional.empty() : Optional.of(tls.get().handshake());
         if (protocol.hasSasl()) {
-            return Login.bySasl(security.logins().orElseThrow(), tls.isPresent(), remote);
+            return Login.bySasl(security.logins().orElseThrow(), mechanisms(), tls.isPresent(), remote);
         }
         return Login.as(handshake
                 .flatMap(done -> security.logins().orElseThrow().byCertificate(done, remote))

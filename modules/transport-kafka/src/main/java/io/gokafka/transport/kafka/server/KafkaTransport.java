@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The running listeners of the Kafka protocol, which share their limits. Closes silent connections. */
 public final class KafkaTransport implements Transport {
@@ -126,9 +128,18 @@ public final class KafkaTransport implements Transport {
     @Override
     public List<HostPort> plainAddresses() {
         return acceptors.stream()
-                .filter(each -> !each.hasTls())
+                .filter(each -> !each.entrance().isProtected())
                 .map(Acceptor::bound)
                 .toList();
+    }
+
+    @Override
+    public Map<String, Set<String>> kafkaProtocols() {
+        return acceptors.stream()
+                .map(Acceptor::entrance)
+                .collect(Collectors.groupingBy(
+                        each -> each.protocol().name(),
+                        Collectors.flatMapping(each -> each.mechanisms().stream(), Collectors.toUnmodifiableSet())));
     }
 
     /**
@@ -139,8 +150,7 @@ public final class KafkaTransport implements Transport {
     public boolean adopt(AcceptedConnection connection) {
         Acceptor first = acceptors.getFirst();
         ByteBuffer received = connection.received();
-        // With security=required, kafka-addr may lack TLS only on loopback. The other transport's port is not limited
-        // so.
+        // With security=required, what lets kafka-addr lack TLS does not hold for the other transport's port.
         if (received.get(received.position()) != 0
                 || first.hasTls()
                 || first.entrance().security().isRequired()) {

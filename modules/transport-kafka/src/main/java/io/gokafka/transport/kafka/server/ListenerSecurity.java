@@ -5,9 +5,12 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Security;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings of the listeners' security.
@@ -15,8 +18,12 @@ import java.util.Optional;
  * @param first that of {@code kafka-addr}, if it is set
  * @param named those of other listeners that are set, by name
  * @param needsCertificate whether an SSL listener refuses clients without a certificate
+ * @param trusted the SASL_PLAINTEXT listeners whose traffic something else protects
  */
-public record ListenerSecurity(Optional<Protocol> first, Map<String, Protocol> named, boolean needsCertificate) {
+public record ListenerSecurity(
+        Optional<Protocol> first, Map<String, Protocol> named, boolean needsCertificate, List<String> trusted) {
+    private static final String FIRST_NAME = "kafka-addr";
+
     static final ConfigKey<Optional<Protocol>> FIRST = new ConfigKey<>(
             "kafka-security",
             "",
@@ -39,15 +46,30 @@ public record ListenerSecurity(Optional<Protocol> first, Map<String, Protocol> n
             "Whether an SSL listener refuses clients without a certificate. With false, such clients are the"
                     + " user ANONYMOUS.");
 
+    static final ConfigKey<List<String>> TRUSTED = ConfigKey.list(
+            "kafka-allow-sasl-plaintext",
+            "",
+            "The SASL_PLAINTEXT listeners whose traffic a service mesh, a load balancer or a private network protects: names of"
+                    + " kafka-listeners, or kafka-addr. Such a listener may face other machines with security=required, and also offers"
+                    + " PLAIN and OAUTHBEARER.");
+
     static ListenerSecurity of(Settings settings) {
         Map<String, Protocol> named = settings.get(NAMED);
-        for (String name : named.keySet()) {
-            if (!settings.get(NamedListeners.ADDRESSES).containsKey(name)) {
-                throw new ConfigException("setting '" + NAMED.name() + "' names '" + name
-                        + "', but 'kafka-listeners' has no such listener: add it there, or correct the name");
-            }
+        List<String> trusted = settings.get(TRUSTED).stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .toList();
+        named.keySet().forEach(name -> requireListener(settings, NAMED, name));
+        trusted.stream()
+                .filter(name -> !name.equals(FIRST_NAME))
+                .forEach(name -> requireListener(settings, TRUSTED, name));
+        return new ListenerSecurity(settings.get(FIRST), named, settings.get(NEEDS_CERTIFICATE), trusted);
+    }
+
+    private static void requireListener(Settings settings, ConfigKey<?> key, String name) {
+        if (!settings.get(NamedListeners.ADDRESSES).containsKey(name)) {
+            throw new ConfigException("setting '" + key.name() + "' names '" + name
+                    + "', but 'kafka-listeners' has no such listener: add it there, or correct the name");
         }
-        return new ListenerSecurity(settings.get(FIRST), named, settings.get(NEEDS_CERTIFICATE));
     }
 
     /** The way into a listener; throws {@link ConfigException} when the broker lacks what its protocol needs. */
@@ -62,7 +84,28 @@ public record ListenerSecurity(Optional<Protocol> first, Map<String, Protocol> n
                     + (security.logins().isEmpty() ? "security is off" : "tls-certificate-file is not set")
                     + "; 'gokafka secure init' sets security up");
         }
-        return new Entrance(listener.endpoint(), protocol, needsCertificate, security);
+        return new Entrance(
+                listener.endpoint(), protocol, needsCertificate, trustsNetwork(listener, protocol, security), security);
+    }
+
+    private boolean trustsNetwork(Listener listener, Protocol protocol, Security security) {
+        String name = listener.name().orElse(FIRST_NAME);
+        boolean isTrusted = trusted.contains(name);
+        if (isTrusted && protocol != Protocol.SASL_PLAINTEXT) {
+            throw new ConfigException("setting '" + TRUSTED.name() + "' names '" + name + "', which is " + protocol
+                    + ": make that listener SASL_PLAINTEXT, or remove the name");
+        }
+        if (!isTrusted
+                && protocol == Protocol.SASL_PLAINTEXT
+                && security.isRequired()
+                && !listener.address().isLoopback()) {
+            throw new ConfigException("security=required, but other machines would reach " + listener.written()
+                    + " without TLS: make that listener SASL_SSL."
+                    + " If a service mesh, a load balancer or a private network protects the traffic, set "
+                    + TRUSTED.name() + "="
+                    + Stream.concat(trusted.stream(), Stream.of(name)).collect(Collectors.joining(",")));
+        }
+        return isTrusted;
     }
 
     private static Map<String, Protocol> parse(String text) {

@@ -9,7 +9,7 @@ public enum Protocol {
     PLAINTEXT,
     /** TLS; the client's certificate is its login. */
     SSL,
-    /** A SCRAM login without TLS. */
+    /** A SASL login without TLS. */
     SASL_PLAINTEXT,
     /** TLS and a SASL login. */
     SASL_SSL;

@@ -118,6 +118,7 @@ public record ServerSettings(
             ListenerSecurity.FIRST,
             ListenerSecurity.NAMED,
             ListenerSecurity.NEEDS_CERTIFICATE,
+            ListenerSecurity.TRUSTED,
             MAX_CONNECTIONS,
             MAX_REQUEST,
             MAX_IN_FLIGHT,

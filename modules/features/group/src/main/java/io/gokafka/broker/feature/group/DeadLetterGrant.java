@@ -12,12 +12,16 @@ import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.state.FeatureLevel;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps a group's dead letters from giving a user a right that the ACLs do not give. Runs on the broker that the user has asked. */
 record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
+    private static final String REQUEST = "AlterGroupConfig";
+    private static final String WORK = "dead letters";
+
     /**
      * Adds the {@link DeadLetterOwner} to a change that names a dead-letter topic or switches copies on.
      *
@@ -44,19 +48,45 @@ record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
             require(client, Right.topic(Operation.WRITE, kept));
         }
         AlterGroupConfig owned = request;
+        List<String> listed = ShareGroupSetting.topics(
+                request.replace() || changes(ShareGroupSetting.QUEUE_TOPICS, request)
+                        ? valueOf(ShareGroupSetting.QUEUE_TOPICS, request).orElse("")
+                        : stored.getOrDefault(ShareGroupSetting.QUEUE_TOPICS.key(), ""));
         Optional<String> topic = valueOf(ShareGroupSetting.DEAD_LETTER_TOPIC, request);
         if (topic.isPresent()) {
             require(client, Right.topic(Operation.WRITE, topic.get()));
+            authorizer.refuseIfOnlyByGroup(client, Right.topic(Operation.WRITE, topic.get()), REQUEST, WORK);
+            requireSameWithoutGroups(client, Operation.DESCRIBE, listed);
             owned = plus(owned, ownerOf(ShareGroupSetting.DEAD_LETTER_TOPIC, client));
         }
         boolean copies = valueOf(ShareGroupSetting.DEAD_LETTER_COPY, request)
                 .filter(Boolean::parseBoolean)
                 .isPresent();
-        return copies ? plus(owned, ownerOf(ShareGroupSetting.DEAD_LETTER_COPY, client)) : owned;
+        if (copies) {
+            requireSameWithoutGroups(client, Operation.READ, listed);
+            owned = plus(owned, ownerOf(ShareGroupSetting.DEAD_LETTER_COPY, client));
+        }
+        return owned;
+    }
+
+    /**
+     * An owner has no groups. So a group's grant would be missing later, and a group's denial would be passed over. A denial counts on every
+     * topic, because members can read beyond the queue's listed topics.
+     */
+    private void requireSameWithoutGroups(RequestContext client, Operation operation, List<String> listed) {
+        listed.forEach(name -> authorizer.refuseIfOnlyByGroup(client, Right.topic(operation, name), REQUEST, WORK));
+        if (authorizer.decisiveGroupAcls(client, operation).stream()
+                .anyMatch(acl -> !acl.allows() || listed.isEmpty())) {
+            throw new RequestException(
+                    ErrorCode.TOPIC_DENIED,
+                    WORK + " outlast a token, and the token's groups decide which topics this user may "
+                            + operation.text()
+                            + ": give the user the same ACLs by name, or make the change as a user without groups");
+        }
     }
 
     private void require(RequestContext client, Right right) {
-        authorizer.check(client, right, "AlterGroupConfig").ifPresent(refusal -> {
+        authorizer.check(client, right, REQUEST).ifPresent(refusal -> {
             throw refusal.toException();
         });
     }

@@ -7,6 +7,7 @@ import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Principals;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.ScramCredential;
@@ -88,7 +89,7 @@ final class AccessCalls {
                                 .sorted(Comparator.comparing(Acl::principal)),
                         Acl::toString)
                 .map(acl -> new Rule(
-                        acl.principal().substring(Acl.USER.length()),
+                        Principals.shortForm(acl.principal()),
                         !acl.allows(),
                         acl.operation(),
                         acl.type(),
@@ -114,7 +115,7 @@ final class AccessCalls {
         Fields fields = sent.only("user", "deny", "operation", "resource", "name", "prefixed", "host");
         ResourceType type = constant(fields, "resource", ResourceType.values(), ResourceType::text);
         return new Acl(
-                Acl.USER + fields.required("user"),
+                Principals.parse(fields.required("user")),
                 fields.text("host").orElse(Acl.ANY),
                 !fields.flag("deny"),
                 constant(fields, "operation", Operation.values(), Operation::text),

@@ -1,6 +1,12 @@
 package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.broker.peer.PeerRequest;
+import io.gokafka.broker.state.FeatureLevel;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Asks the broker that has issued a session token of the console about that token.
@@ -9,23 +15,56 @@ import io.gokafka.broker.peer.PeerRequest;
  * @param logsOut whether the session ends with this request
  */
 public record CheckConsoleSession(String digest, boolean logsOut) {
+    private static final PeerRequest.Codec<CheckConsoleSession> QUESTION = new PeerRequest.Codec<>(
+            (request, out) -> {
+                out.writeUTF(request.digest());
+                out.writeBoolean(request.logsOut());
+            },
+            in -> new CheckConsoleSession(in.readUTF(), in.readBoolean()));
+
+    /** For clusters below feature level 18, which have no ACLs for groups. */
+    public static final PeerRequest<CheckConsoleSession, Result> WITHOUT_GROUPS = new PeerRequest<>(
+            "management.check-session",
+            QUESTION,
+            new PeerRequest.Codec<>(
+                    CheckConsoleSession::writeUser,
+                    in -> new Result(in.readUTF(), in.readBoolean(), in.readBoolean(), Set.of())));
+
     /** The name and the formats. */
     public static final PeerRequest<CheckConsoleSession, Result> KIND = new PeerRequest<>(
-            "management.check-session",
+            "management.check-session-with-groups",
+            QUESTION,
             new PeerRequest.Codec<>(
-                    (request, out) -> {
-                        out.writeUTF(request.digest());
-                        out.writeBoolean(request.logsOut());
-                    },
-                    in -> new CheckConsoleSession(in.readUTF(), in.readBoolean())),
-            new PeerRequest.Codec<>(
-                    (session, out) -> {
-                        out.writeUTF(session.user());
-                        out.writeBoolean(session.byCertificate());
-                        out.writeBoolean(session.asBroker());
-                    },
-                    in -> new Result(in.readUTF(), in.readBoolean(), in.readBoolean())));
+                    CheckConsoleSession::writeAll,
+                    in -> new Result(in.readUTF(), in.readBoolean(), in.readBoolean(), readGroups(in))));
 
     /** A session, as {@link io.gokafka.api.security.Session} describes it. The user is empty when the session has ended. */
-    public record Result(String user, boolean byCertificate, boolean asBroker) {}
+    public record Result(String user, boolean byCertificate, boolean asBroker, Set<String> groups) {}
+
+    /** The kind that all brokers of a cluster know. */
+    public static PeerRequest<CheckConsoleSession, Result> kindAt(FeatureLevel level) {
+        return level.includes(FeatureLevel.JGROUPS_RAFT) ? KIND : WITHOUT_GROUPS;
+    }
+
+    private static void writeUser(Result session, DataOutput out) throws IOException {
+        out.writeUTF(session.user());
+        out.writeBoolean(session.byCertificate());
+        out.writeBoolean(session.asBroker());
+    }
+
+    private static void writeAll(Result session, DataOutput out) throws IOException {
+        writeUser(session, out);
+        out.writeInt(session.groups().size());
+        for (String group : session.groups()) {
+            out.writeUTF(group);
+        }
+    }
+
+    private static Set<String> readGroups(DataInput in) throws IOException {
+        Set<String> groups = new HashSet<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            groups.add(in.readUTF());
+        }
+        return Set.copyOf(groups);
+    }
 }

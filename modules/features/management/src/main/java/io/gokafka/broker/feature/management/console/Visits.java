@@ -46,7 +46,8 @@ public final class Visits {
 
     private record Visit(Session session, Instant end) {}
 
-    private record CheckedSession(String user, boolean isByCertificate, boolean isBroker) implements Session {}
+    private record CheckedSession(String user, boolean isByCertificate, boolean isBroker, Set<String> groups)
+            implements Session {}
 
     private final BrokerId self;
     private final Supplier<List<BrokerInfo>> brokers;
@@ -95,9 +96,9 @@ public final class Visits {
     /** Answers another broker. An ended session is no error, which that broker would take for the end of its own login. */
     public CheckConsoleSession.Result answer(CheckConsoleSession request) {
         return own(request)
-                .map(session ->
-                        new CheckConsoleSession.Result(session.user(), session.isByCertificate(), session.isBroker()))
-                .orElse(new CheckConsoleSession.Result("", false, false));
+                .map(session -> new CheckConsoleSession.Result(
+                        session.user(), session.isByCertificate(), session.isBroker(), session.groups()))
+                .orElse(new CheckConsoleSession.Result("", false, false, Set.of()));
     }
 
     private Session sessionOf(HttpRequest request, boolean logsOut) throws InterruptedException {
@@ -115,7 +116,7 @@ public final class Visits {
         if (found.user().isEmpty()) {
             throw ended();
         }
-        return new CheckedSession(found.user(), found.byCertificate(), found.asBroker());
+        return new CheckedSession(found.user(), found.byCertificate(), found.asBroker(), found.groups());
     }
 
     private synchronized Optional<Session> own(CheckConsoleSession request) {

@@ -129,7 +129,7 @@ public final class LocalUsage {
             warnings.add(
                     "Deleted records have stayed on its disk for longer than the storage's settings allow. The broker's log says what to do.");
         }
-        warnings.addAll(security.certificateWarnings());
+        warnings.addAll(security.warnings());
         if (!security.openPorts().all().isEmpty()) {
             warnings.add("Other machines reach it without TLS or a login: "
                     + String.join(", ", security.openPorts().all()) + ". See 'gokafka secure init'.");

@@ -129,7 +129,9 @@ public record ScheduleRights(Supplier<ClusterImage> metadata) {
 
     /** Checks the client's rights. Empty for a client with all rights. */
     private static Optional<ScheduleOwner> newOwner(String topic, String target, Asker who) {
-        ofOwner(topic, target).forEach(who::needs);
+        for (Right right : ofOwner(topic, target)) {
+            who.needs(right).authorizer().refuseIfOnlyByGroup(who.client(), right, who.kind(), "schedules");
+        }
         return who.authorizer().hasAll(who.client()) ? Optional.empty() : Optional.of(ScheduleOwner.of(who.client()));
     }
 }

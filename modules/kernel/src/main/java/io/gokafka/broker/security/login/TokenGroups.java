@@ -1,0 +1,70 @@
+package io.gokafka.broker.security.login;
+
+import io.gokafka.api.security.Session;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the groups of a token from the claim that {@code oauth-groups-claim} names. Safe for use by several threads. */
+final class TokenGroups {
+    private final String claim;
+    private volatile boolean hasSeenToken;
+    private volatile boolean hasSeenClaim;
+
+    /** {@code claim} is empty when the broker reads no groups. */
+    TokenGroups(String claim) {
+        this.claim = claim;
+    }
+
+    /** Providers leave the claim out for a user without groups. Throws {@link Refusal} when a group's denial could be missed. */
+    Set<String> of(Map<String, ?> claims) {
+        if (claim.isEmpty()) {
+            return Set.of(Session.UNKNOWN_GROUPS);
+        }
+        Object value = find(claims, claim);
+        if (value == null && isLeftOut(claims)) {
+            throw refusal(
+                    "is left out, because the user has too many groups; let the provider send only the groups of this application");
+        }
+        if (value != null) {
+            hasSeenClaim = true;
+        }
+        hasSeenToken = true;
+        return switch (value) {
+            case null -> Set.of();
+            case String one -> Set.of(one);
+            case List<?> all
+            when all.stream().allMatch(String.class::isInstance) ->
+                all.stream().map(String.class::cast).collect(Collectors.toUnmodifiableSet());
+            default -> throw refusal("is neither a text nor a list of texts; correct oauth-groups-claim");
+        };
+    }
+
+    /** Whether tokens have logged in and none has had the claim, as after a typing error in the setting. */
+    boolean isNeverSent() {
+        return hasSeenToken && !hasSeenClaim;
+    }
+
+    /** A dot leads into an object, unless the dot is part of a name, as in {@code https://example.org/groups}. */
+    private static @Nullable Object find(Map<?, ?> claims, String path) {
+        Object value = claims.get(path);
+        for (int dot = path.indexOf('.'); value == null && dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (claims.get(path.substring(0, dot)) instanceof Map<?, ?> inner) {
+                value = find(inner, path.substring(dot + 1));
+            }
+        }
+        return value;
+    }
+
+    /** Entra ID replaces a long list by a distributed claim of OpenID Connect, or by {@code hasgroups}. */
+    private boolean isLeftOut(Map<String, ?> claims) {
+        return (claims.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(claim))
+                || (claim.equals("groups") && claims.containsKey("hasgroups"));
+    }
+
+    private Refusal refusal(String problem) {
+        return new Refusal("the token's claim '" + claim + "' " + problem);
+    }
+}
