@@ -25,6 +25,8 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
      * @param obstacles why the link cannot be created, each in a sentence or two
      * @param queues how many share groups have start offsets in these topics
      * @param schemas how many versions of schemas the source has
+     * @param differences what can stop an application after its move to this cluster, each with its remedy. The link can be created all the same
+     * @param unchecked what the check could not compare, each with the reason
      */
     public record Result(
             String sourceClusterId,
@@ -36,8 +38,37 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
             List<String> notes,
             List<String> obstacles,
             int queues,
-            int schemas)
+            int schemas,
+            List<String> differences,
+            List<String> unchecked)
             implements Response {
+        /** Without a comparison of the brokers. */
+        public Result(
+                String sourceClusterId,
+                List<Topic> topics,
+                int groups,
+                int acls,
+                int quotas,
+                List<String> users,
+                List<String> notes,
+                List<String> obstacles,
+                int queues,
+                int schemas) {
+            this(
+                    sourceClusterId,
+                    topics,
+                    groups,
+                    acls,
+                    quotas,
+                    users,
+                    notes,
+                    obstacles,
+                    queues,
+                    schemas,
+                    List.of(),
+                    List.of());
+        }
+
         /** Without queues and schemas. */
         public Result(
                 String sourceClusterId,
@@ -56,6 +87,8 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
             users = List.copyOf(users);
             notes = List.copyOf(notes);
             obstacles = List.copyOf(obstacles);
+            differences = List.copyOf(differences);
+            unchecked = List.copyOf(unchecked);
         }
     }
 

@@ -26,6 +26,11 @@ public interface SourceAccess {
     /** The names of the users that have a SCRAM password, sorted. No source tells the passwords. */
     List<String> users();
 
+    /** What each broker demands of its clients, by the broker's name. None, as by default, when the source cannot tell. */
+    default Map<String, Outcome<SourceBroker>> brokers() {
+        return Map.of();
+    }
+
     /**
      * The ACLs.
      *

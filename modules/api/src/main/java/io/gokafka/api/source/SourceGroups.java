@@ -30,6 +30,11 @@ public interface SourceGroups {
     Map<String, Outcome<Map<TopicPartition, CommittedOffset>>> stableOffsets(
             Collection<String> groups, Collection<String> topics);
 
+    /** Those groups of {@link #list} that use Kafka's Streams protocol, {@code group.protocol=streams}. */
+    default List<Group> streamsGroups() {
+        return List.of();
+    }
+
     /** The share groups that the link's user may describe, by id. Never a part of the list. */
     default List<Group> shareGroups() {
         return List.of();

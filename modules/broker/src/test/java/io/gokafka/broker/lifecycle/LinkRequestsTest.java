@@ -39,6 +39,7 @@ import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceBroker;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.tck.consensus.Await;
@@ -78,6 +79,16 @@ final class LinkRequestsTest {
             CheckLink.Result plan = cluster.ask(new CheckLink(cluster.contact, LinkScope.ofTopics("*")));
             assertEquals(2, plan.topics().getFirst().offsets());
             assertContains("remote.copy.lag=5", plan.notes());
+            assertContains("tells no settings", plan.unchecked());
+            source.setBroker(new SourceBroker(
+                    SourceBroker.WithoutAcl.DENIED,
+                    Optional.empty(),
+                    List.of(),
+                    Map.of("transaction.max.timeout.ms", "3600000")));
+            assertContains(
+                    "Set transaction-max-timeout",
+                    cluster.ask(new CheckLink(cluster.contact, LinkScope.ofTopics("*")))
+                            .differences());
             LinkScope pairs = new LinkScope(List.of(TOPIC), List.of(), List.of(), false, false, 2, false, false);
             assertContains(
                     "'gokafka topics alter orders --replication-factor 3'",

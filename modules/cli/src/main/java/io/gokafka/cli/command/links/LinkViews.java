@@ -45,7 +45,8 @@ public final class LinkViews {
                 + (plan.users().isEmpty()
                         ? ""
                         : "\nPasswords cannot be copied. Create these users here: " + String.join(", ", plan.users()))
-                + section("Notes", plan.notes())
+                + section("Notes", plan.notes()) + section("Can stop applications", plan.differences())
+                + section("Unchecked", plan.unchecked())
                 + section("In the way", plan.obstacles());
     }
 
@@ -59,6 +60,8 @@ public final class LinkViews {
                 .field("quotas", plan.quotas())
                 .strings("users", plan.users())
                 .strings("notes", plan.notes())
+                .strings("differences", plan.differences())
+                .strings("unchecked", plan.unchecked())
                 .strings("obstacles", plan.obstacles())
                 .name("topics")
                 .array();

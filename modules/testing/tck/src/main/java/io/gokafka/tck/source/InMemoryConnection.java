@@ -7,6 +7,7 @@ import io.gokafka.api.source.Fetched;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceBroker;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceGroups;
 import io.gokafka.api.source.SourceLogs;
@@ -287,6 +288,11 @@ final class InMemoryConnection implements Source {
         @Override
         public List<String> users() {
             return ask(() -> source.users);
+        }
+
+        @Override
+        public Map<String, Outcome<SourceBroker>> brokers() {
+            return ask(() -> source.brokers);
         }
     }
 }

@@ -3,8 +3,10 @@ package io.gokafka.tck.source;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceBroker;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceTopics;
 import java.time.Duration;
@@ -40,6 +42,7 @@ public final class InMemorySource {
     final Set<String> groupsWithMembers = new HashSet<>();
     final Set<String> unstableGroups = new HashSet<>();
     SourceAccess.Acls acls = new SourceAccess.Acls(List.of(), List.of());
+    Map<String, Outcome<SourceBroker>> brokers = Map.of();
     SourceAccess.Quotas quotas = new SourceAccess.Quotas(Map.of(), List.of());
     List<String> users = List.of();
 
@@ -193,6 +196,11 @@ public final class InMemorySource {
             this.quotas = quotas;
             this.users = users.stream().sorted().toList();
         });
+    }
+
+    /** Gives the source one broker that tells what the broker demands of its clients. */
+    public void setBroker(SourceBroker broker) {
+        change(() -> brokers = Map.of("1", new Outcome.Answered<>(broker)));
     }
 
     /** Lets every call fail until {@link #heal()}. */

@@ -1,11 +1,14 @@
 package io.gokafka.transport.kafka.source;
 
+import io.gokafka.api.HostPort;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.SourceAccess;
+import io.gokafka.api.source.SourceBroker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,10 +25,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -87,6 +94,7 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
                 Optional<Operation> operation = named(Operation.values(), kafkaOperation.name());
                 boolean allows = rule.permissionType() == AclPermissionType.ALLOW.code();
                 boolean existsHere = type.isPresent() && operation.isPresent();
+                // Another product's groups may come from LDAP. Their denials would miss a user with a password here.
                 if (existsHere && pattern.isSpecific() && rule.principal().startsWith(Acl.USER)) {
                     acls.add(new Acl(
                             rule.principal(),
@@ -162,6 +170,28 @@ record KafkaAccess(Cluster cluster) implements SourceAccess {
             SourceErrors.check(answer.errorCode(), CLUSTER, "Describe");
         }
         return answer.results().stream().map(result -> result.user()).sorted().toList();
+    }
+
+    /** Only a broker itself tells its settings. */
+    @Override
+    public Map<String, Outcome<SourceBroker>> brokers() {
+        Map<String, HostPort> addresses = new TreeMap<>();
+        cluster.anyLayout(List.of()).brokersById().forEach((id, address) -> addresses.put(id.toString(), address));
+        return Outcomes.inParallel(addresses.keySet(), id -> readBroker(id, Objects.requireNonNull(addresses.get(id))));
+    }
+
+    private SourceBroker readBroker(String id, HostPort address) {
+        DescribeConfigsRequestData request = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsResource()
+                        .setResourceType(ConfigResource.Type.BROKER.id())
+                        .setResourceName(id)
+                        .setConfigurationKeys(null)));
+        DescribeConfigsResult result =
+                cluster.connections().call(address, ReadRequest.DESCRIBE_CONFIGS, request).results().stream()
+                        .findFirst()
+                        .orElseThrow(() -> SourceErrors.leftOut("broker " + id));
+        SourceErrors.check(result.errorCode(), CLUSTER, "DescribeConfigs");
+        return DescribedBroker.of(result).toBroker();
     }
 
     private static <E extends Enum<E>> Optional<E> named(E[] constants, String name) {

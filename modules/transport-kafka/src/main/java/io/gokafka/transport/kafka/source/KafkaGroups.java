@@ -33,6 +33,11 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
     }
 
     @Override
+    public List<Group> streamsGroups() {
+        return new GroupCoordinators(cluster, cluster.wholeLayout()).list(Set.of("streams"));
+    }
+
+    @Override
     public List<Group> shareGroups() {
         return new GroupCoordinators(cluster, cluster.wholeLayout()).list(GroupCoordinators.WORKERS);
     }

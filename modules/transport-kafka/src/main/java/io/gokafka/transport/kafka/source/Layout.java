@@ -91,6 +91,10 @@ final class Layout {
         return List.copyOf(brokers.values());
     }
 
+    Map<Integer, HostPort> brokersById() {
+        return Map.copyOf(brokers);
+    }
+
     /** The addresses of the brokers with these ids. A broker that is not listed is left out. */
     List<HostPort> brokers(Collection<Integer> ids) {
         return ids.stream().filter(brokers::containsKey).map(brokers::get).toList();

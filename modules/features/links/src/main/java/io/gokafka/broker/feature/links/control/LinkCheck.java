@@ -104,6 +104,7 @@ final class LinkCheck {
                         && (finding.kind() == Finding.Kind.MISSING || finding.kind() == Finding.Kind.FAILED)));
         notes.addAll(LeftOut.sentences(scope, findings, parts.states()));
         notes.removeIf(note -> note.startsWith(LeftOut.PASSWORDS));
+        MoveCheck.Report move = new MoveCheck(parts.cluster(), source, scope).run(names);
         return new CheckLink.Result(
                 clusterId,
                 sized,
@@ -117,7 +118,9 @@ final class LinkCheck {
                 notes,
                 obstacles,
                 state.tally(QueuePositions.class).parts(),
-                state.tally(RegistryContent.class).entries());
+                state.tally(RegistryContent.class).entries(),
+                move.differences(),
+                move.unchecked());
     }
 
     /** The source's refusal of something that the link's flags ask for stands in the way. */

@@ -28,11 +28,15 @@ final class LinkErrors {
 
     /** Such as "a, b, c and 7 more". */
     static String some(Collection<?> names) {
+        return some(names, MOST_NAMES);
+    }
+
+    static String some(Collection<?> names, int most) {
         String first = names.stream()
-                .limit(MOST_NAMES)
+                .limit(most)
                 .map(name -> Printable.text(name.toString()))
                 .collect(Collectors.joining(", "));
-        return names.size() > MOST_NAMES ? first + " and " + (names.size() - MOST_NAMES) + " more" : first;
+        return names.size() > most ? first + " and " + (names.size() - most) + " more" : first;
     }
 
     /** Such as "1 topic" and "2 topics". */

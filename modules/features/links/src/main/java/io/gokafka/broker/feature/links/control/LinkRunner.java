@@ -76,6 +76,11 @@ final class LinkRunner implements AutoCloseable {
                 StateCopier.noteUnlisted(round, copies);
                 var _ = state.copy(round, open);
                 schemas.sync(now, mode).findings().forEach(round::add);
+                if (mode == ImportRound.Mode.PROMOTE) {
+                    new MoveCheck(cluster, open, now.scope())
+                            .beforePromotion(copies.stream().map(Copy::name).toList())
+                            .forEach(round::add);
+                }
                 return round.findings();
             }
 

@@ -62,12 +62,16 @@ final class LinkVerifier {
         List<Copy> copying =
                 copies.stream().filter(copy -> copy.state().isCopying()).toList();
         List<String> compared = copying.isEmpty() ? List.of() : compareState(copying, state, schemas);
+        List<String> notes = new ArrayList<>(LeftOut.sentences(link.scope(), findings, parts.states()));
+        if (!copying.isEmpty()) {
+            MoveCheck.Report move = new MoveCheck(parts.cluster(), source, link.scope())
+                    .run(copying.stream().map(Copy::name).toList());
+            findings.addAll(move.lockouts());
+            notes.addAll(move.differences());
+            move.unchecked().forEach(each -> notes.add("Unchecked. " + each));
+        }
         return new VerifyLink.Result(
-                ends,
-                promoted.size(),
-                compared,
-                Findings.sentences(findings, Findings::isLack, 100),
-                LeftOut.sentences(link.scope(), findings, parts.states()));
+                ends, promoted.size(), compared, Findings.sentences(findings, Findings::isLack, 100), notes);
     }
 
     /** Returns the topics that the source has deleted. */

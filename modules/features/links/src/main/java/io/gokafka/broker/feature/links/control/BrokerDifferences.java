@@ -1,0 +1,139 @@
+package io.gokafka.broker.feature.links.control;
+
+import io.gokafka.api.config.Quantities;
+import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.source.SourceBroker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Says what a broker of the source gives its clients, and this broker does not. Pure.
+ *
+ * @param settings of this broker
+ * @param protocols this broker's security protocols, each with its SASL mechanisms
+ */
+record BrokerDifferences(Map<String, String> settings, Map<String, Set<String>> protocols) {
+    private static final Set<String> AUTHORIZERS = Set.of(
+            "",
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "kafka.security.authorizer.AclAuthorizer",
+            "kafka.security.auth.SimpleAclAuthorizer");
+
+    /** A bound for a timeout that clients choose. A broker refuses a client beyond the bound. */
+    private record Bound(String kafkaName, String ownName, boolean isUpper) {}
+
+    private static final List<Bound> BOUNDS = List.of(
+            new Bound("transaction.max.timeout.ms", "transaction-max-timeout", true),
+            new Bound("group.max.session.timeout.ms", "group-max-session-timeout", true),
+            new Bound("group.min.session.timeout.ms", "group-min-session-timeout", false));
+
+    /** The differences in listeners and settings, each with its remedy. */
+    List<String> of(SourceBroker source) {
+        List<String> found = new ArrayList<>();
+        source.listeners().forEach(listener -> found.addAll(ofListener(listener)));
+        BOUNDS.forEach(bound -> ofBound(bound, source).ifPresent(found::add));
+        if (Boolean.parseBoolean(source.settings().get("auto.create.topics.enable"))
+                && "false".equals(settings.get("auto-create-topics"))) {
+            found.add(
+                    "The source creates a topic at its first use. If applications rely on that, set auto-create-topics=true after the last promotion.");
+        }
+        String rules = source.settings()
+                .getOrDefault(
+                        "ssl.principal.mapping.rules", source.settings().getOrDefault("tls-name-rules", "DEFAULT"));
+        if (source.listeners().stream().anyMatch(each -> each.protocol().equals("SSL"))
+                && !rules.equals(settings.get("tls-name-rules"))) {
+            found.add(
+                    "A client certificate may be another user here than at the source. Add the source's rules to tls-name-rules: "
+                            + rules);
+        }
+        return found;
+    }
+
+    /** What decides about rights at the source, and cannot be read. */
+    static List<String> unreadableRights(SourceBroker source) {
+        List<String> found = new ArrayList<>();
+        if (source.superUsers().isEmpty()) {
+            found.add(
+                    "The super users: the source sets super.users, and hides the names. Give each of those users ACLs here, or add the user to super-users.");
+        }
+        String authorizer = source.settings().getOrDefault("authorizer.class.name", "");
+        if (!AUTHORIZERS.contains(authorizer)) {
+            found.add("The rights that " + authorizer
+                    + " gives at the source without ACLs. Write those rights as ACLs here.");
+        }
+        String builder = source.settings().getOrDefault("principal.builder.class", "");
+        if (!builder.isEmpty() && !builder.endsWith(".DefaultKafkaPrincipalBuilder")) {
+            found.add("The user names that " + builder
+                    + " makes at the source. Get the same names here by tls-name-rules and oauth-user-claim.");
+        }
+        return found;
+    }
+
+    private List<String> ofListener(SourceBroker.Listener listener) {
+        String start = "The source's listener " + listener.name();
+        List<String> found = new ArrayList<>();
+        Set<String> offered = protocols.get(listener.protocol());
+        if (offered == null) {
+            found.add(start + " is " + listener.protocol() + ", and no listener here is. "
+                    + remedyForProtocol(listener.protocol()));
+        }
+        for (String mechanism : new TreeSet<>(listener.mechanisms())) {
+            // A new listener would offer the mechanisms for passwords by itself.
+            boolean isLacking = offered == null
+                    ? !isForPasswords(mechanism)
+                            && protocols.values().stream().noneMatch(each -> each.contains(mechanism))
+                    : !offered.contains(mechanism);
+            if (isLacking) {
+                found.add(start + " offers " + mechanism + ", and no " + listener.protocol() + " listener here does. "
+                        + remedyForMechanism(mechanism, listener.protocol()));
+            }
+        }
+        return found;
+    }
+
+    private String remedyForProtocol(String protocol) {
+        String change = "Change security.protocol in that listener's clients";
+        String security = settings.getOrDefault("security", "");
+        if (protocol.equals("PLAINTEXT") && security.equalsIgnoreCase("required")) {
+            return change + ", and give those clients a login.";
+        }
+        if (!protocol.equals("PLAINTEXT") && security.equalsIgnoreCase("off")) {
+            return change + ", or set security up by 'gokafka secure init'.";
+        }
+        return change + ", or add such a listener by kafka-listeners"
+                + (protocol.equals("SASL_PLAINTEXT") ? " and kafka-allow-sasl-plaintext." : ".");
+    }
+
+    private static boolean isForPasswords(String mechanism) {
+        return mechanism.equals("PLAIN") || ScramMechanism.named(mechanism).isPresent();
+    }
+
+    private static String remedyForMechanism(String mechanism, String protocol) {
+        if (!isForPasswords(mechanism) && !mechanism.equals("OAUTHBEARER")) {
+            return "gokafka lacks that mechanism: change those clients to SCRAM, OAuth or client certificates.";
+        }
+        return "The mechanism needs its name in sasl-mechanisms" + (isForPasswords(mechanism) ? "" : ", and oauth-jwks")
+                + (protocol.equals("SASL_PLAINTEXT")
+                                && ScramMechanism.named(mechanism).isEmpty()
+                        ? ", and kafka-allow-sasl-plaintext."
+                        : ".");
+    }
+
+    private Optional<String> ofBound(Bound bound, SourceBroker source) {
+        String there = source.settings().getOrDefault(bound.kafkaName(), "");
+        String here = settings.get(bound.ownName());
+        if (here == null || !there.matches("\\d{1,18}")) {
+            return Optional.empty();
+        }
+        long excess = Long.parseLong(there) - Quantities.duration(here).toMillis();
+        return (bound.isUpper() ? excess > 0 : excess < 0)
+                ? Optional.of("The source has " + bound.kafkaName() + "=" + there
+                        + ", and this cluster refuses a client that asks for " + (bound.isUpper() ? "more" : "less")
+                        + " than " + here + ". Set " + bound.ownName() + "=" + there + "ms.")
+                : Optional.empty();
+    }
+}

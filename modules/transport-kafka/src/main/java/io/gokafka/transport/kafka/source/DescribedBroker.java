@@ -1,0 +1,124 @@
+package io.gokafka.transport.kafka.source;
+
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.source.SourceBroker;
+import io.gokafka.api.source.SourceException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+
+/**
+ * Reads a broker's answer to DescribeConfigs. Kafka hides the value of each setting that only a plugin knows, and its authorizer is such a plugin.
+ * Another gokafka also tells its settings under its own names. Pure.
+ *
+ * @param hidden the settings whose values the broker hides
+ */
+record DescribedBroker(Map<String, String> values, Set<String> hidden) {
+    private static final String OPEN = "allow.everyone.if.no.acl.found";
+    private static final String SUPER_USERS = "super.users";
+    private static final String AUTHORIZER = "authorizer.class.name";
+    private static final String MECHANISMS = "sasl.enabled.mechanisms";
+
+    static DescribedBroker of(DescribeConfigsResult result) {
+        Map<String, String> values = new HashMap<>();
+        Set<String> hidden = new HashSet<>();
+        for (var setting : result.configs()) {
+            if (setting.isSensitive()) {
+                hidden.add(setting.name());
+            } else {
+                values.put(
+                        setting.name(),
+                        Objects.requireNonNullElse(setting.value(), "").strip());
+            }
+        }
+        return new DescribedBroker(values, hidden);
+    }
+
+    /** Throws {@link SourceException} when the answer is only an excerpt, as from a hosted service. A missing setting then proves nothing. */
+    SourceBroker toBroker() {
+        if (!isGokafka() && !values.containsKey(AUTHORIZER)) {
+            throw new SourceException.Refused(
+                    SourceException.Reason.UNSUPPORTED, "the source tells only some settings of its brokers");
+        }
+        return new SourceBroker(withoutAcl(), superUsers(), listeners(), values);
+    }
+
+    private boolean isGokafka() {
+        return values.containsKey("kafka-addr");
+    }
+
+    private SourceBroker.WithoutAcl withoutAcl() {
+        if (isGokafka()
+                ? value("security").equalsIgnoreCase("off")
+                : value(AUTHORIZER).isEmpty()) {
+            return SourceBroker.WithoutAcl.NO_AUTHORIZER;
+        }
+        if (hidden.contains(OPEN)) {
+            return SourceBroker.WithoutAcl.HIDDEN;
+        }
+        return Boolean.parseBoolean(value(OPEN)) ? SourceBroker.WithoutAcl.ALLOWED : SourceBroker.WithoutAcl.DENIED;
+    }
+
+    private Optional<Set<String>> superUsers() {
+        return hidden.contains(SUPER_USERS)
+                ? Optional.empty()
+                : Optional.of(items(isGokafka() ? "super-users" : SUPER_USERS, ";")
+                        .map(name -> name.replaceFirst("^" + Acl.USER, ""))
+                        .collect(Collectors.toSet()));
+    }
+
+    private List<SourceBroker.Listener> listeners() {
+        List<String> ofControllers = names("controller.listener.names").toList();
+        return Stream.concat(names("listeners"), names("advertised.listeners"))
+                .map(each -> each.replaceFirst(":.*", ""))
+                .distinct()
+                .filter(name -> !ofControllers.contains(name))
+                .map(this::listener)
+                .toList();
+    }
+
+    private SourceBroker.Listener listener(String name) {
+        String protocol = names("listener.security.protocol.map")
+                .filter(entry -> entry.startsWith(name + ":"))
+                .map(entry -> entry.substring(name.length() + 1).strip())
+                .findFirst()
+                .orElse(name);
+        String own = "listener.name." + name.toLowerCase(Locale.ROOT) + "." + MECHANISMS;
+        return new SourceBroker.Listener(
+                name,
+                protocol,
+                names(values.containsKey(own) ? own : MECHANISMS)
+                        .filter(mechanism ->
+                                protocol.startsWith("SASL") && (!isGokafka() || isOffered(mechanism, protocol)))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** gokafka's setting lists all mechanisms by default, also those that a listener cannot offer. */
+    private boolean isOffered(String mechanism, String protocol) {
+        boolean isProtected =
+                protocol.endsWith("SSL") || !value("kafka-allow-sasl-plaintext").isEmpty();
+        return mechanism.startsWith("SCRAM")
+                || (isProtected
+                        && (mechanism.equals("PLAIN") || !value("oauth-jwks").isEmpty()));
+    }
+
+    private Stream<String> names(String setting) {
+        return items(setting, ",").map(item -> item.toUpperCase(Locale.ROOT));
+    }
+
+    private Stream<String> items(String setting, String separator) {
+        return Stream.of(value(setting).split(separator)).map(String::strip).filter(item -> !item.isEmpty());
+    }
+
+    private String value(String setting) {
+        return values.getOrDefault(setting, "");
+    }
+}
