@@ -72,6 +72,7 @@ enum FirstWord {
     ACLS(Purpose.ACCESS, Chapter.SECURITY, "allow and deny operations to users", "allow deny remove list check"),
     QUOTAS(Purpose.ACCESS, Chapter.SECURITY, "limit what clients may use", "set list"),
     LIMITS(Purpose.ACCESS, Chapter.SECURITY, "limit the partitions and bytes of a prefix of topics", "set list remove"),
+    USAGE(Purpose.ACCESS, Chapter.SECURITY),
     CONTEXTS(Purpose.OTHER, Chapter.CONTEXTS, "save clusters under names, and choose one", "add list use delete"),
     PLUGINS(Purpose.OTHER, Chapter.PROGRAM, "list the installed plugins", "list"),
     COMPLETION(Purpose.OTHER, Chapter.PROGRAM),

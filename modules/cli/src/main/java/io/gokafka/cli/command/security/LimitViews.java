@@ -18,6 +18,11 @@ final class LimitViews {
 
     static void show(List<DescribePrefixLimits.Prefix> prefixes, OutputOptions output, Invocation invocation) {
         output.show(invocation.out(), () -> table(prefixes), json -> json(json, prefixes));
+        warn(prefixes, invocation);
+    }
+
+    /** Names the topics that are beyond a limit. */
+    static void warn(List<DescribePrefixLimits.Prefix> prefixes, Invocation invocation) {
         invocation.out().flush();
         prefixes.stream()
                 .flatMap(each -> each.violations().stream())

@@ -33,7 +33,7 @@ export function Usage() {
     <//>
     <${Section} title="Prefixes of topics">
       <${List} label="Prefixes" from="usage/prefixes" id=${row => row.prefix} above=${violations} empty="No prefix has limits. 'gokafka limits set' sets limits." columns=${[
-        ['Prefix', row => `${row.prefix}*`],
+        ['Prefix', row => row.prefix],
         ['Topics', row => count(row.topics), 'right'],
         ['Partitions', row => beside(row.partitions, row.maxPartitions, count), 'right'],
         ['Stored', row => beside(row.bytes, row.maxBytes, size, row.full), 'right'],

@@ -53,8 +53,8 @@ final class UsageCalls {
     }
 
     static Object prefixes(Call call) {
-        Page<DescribePrefixLimits.Prefix> page = call.page(
-                call.ask(new DescribePrefixLimits()).prefixes().stream(), DescribePrefixLimits.Prefix::prefix);
+        Page<DescribePrefixLimits.Prefix> page =
+                call.page(call.ask(new DescribePrefixLimits()).prefixes().stream(), each -> each.prefix() + "*");
         String unmeasured = page.items().stream()
                 .filter(each -> each.unmeasuredPartitions() > 0)
                 .map(each -> each.prefix() + "*")
@@ -81,7 +81,7 @@ final class UsageCalls {
 
     private static Prefix prefix(DescribePrefixLimits.Prefix prefix) {
         return new Prefix(
-                prefix.prefix(),
+                prefix.prefix() + "*",
                 prefix.topics(),
                 prefix.partitions(),
                 prefix.limit(PrefixLimit.MAX_PARTITIONS),

@@ -1,0 +1,126 @@
+package io.gokafka.cli.command.security;
+
+import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.DescribeUserUsage;
+import io.gokafka.api.request.DescribeUserUsage.User;
+import io.gokafka.cli.command.shared.ClientCommand;
+import io.gokafka.cli.command.shared.Declaration;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
+import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.util.Comparator;
+import java.util.List;
+
+@Declaration(
+        summary = "show what each user and each prefix of topics uses",
+        examples = {"gokafka usage", "gokafka usage --sort throttled"},
+        details = """
+                The first table has [the traffic, connections and throttled time of each
+                user](docs/operations/monitoring.md#who-uses-what). The second table has each prefix beside [its
+                limits](docs/operations/prefix-limits.md). A user who may not describe the cluster sees only its own
+                figures. A warning names each broker whose figures are missing.
+                """)
+public final class UsageCommand extends ClientCommand {
+    enum Order {
+        TRAFFIC,
+        CONNECTIONS,
+        THROTTLED,
+        NAME
+    }
+
+    @Parameter(
+            names = "--sort",
+            order = 1,
+            placeholder = "traffic|connections|throttled|name",
+            description = "The order of the users, the largest figure first (default traffic)")
+    private Order order = Order.TRAFFIC;
+
+    @Override
+    public ExitCode run(Invocation invocation) {
+        invocation.plain().end();
+        try (GokafkaClient client = connection.connect(invocation);
+                var _ = new OutageWarnings(invocation, client)) {
+            DescribeUserUsage.Result usage = client.access().usage();
+            List<User> users = usage.users().stream().sorted(comparator()).toList();
+            List<DescribePrefixLimits.Prefix> prefixes = client.access().prefixLimits();
+            output.show(invocation.out(), () -> table(users), json -> json(json, usage, users, prefixes));
+            if (!output.isJson() && !prefixes.isEmpty()) {
+                invocation.out().text("\n" + LimitViews.table(prefixes).render());
+            }
+            invocation.out().flush();
+            if (usage.onlyOwn()) {
+                invocation
+                        .err()
+                        .println("note: other users are left out, because this user may not describe the cluster");
+            }
+            usage.missing()
+                    .forEach(each -> invocation
+                            .err()
+                            .println("warning: the users' figures lack broker " + each.broker() + ", which "
+                                    + each.reason()));
+            LimitViews.warn(prefixes, invocation);
+        }
+        return ExitCode.OK;
+    }
+
+    private Comparator<User> comparator() {
+        return switch (order) {
+            case TRAFFIC ->
+                Comparator.<User>comparingLong(user -> user.bytesInRate() + user.bytesOutRate())
+                        .thenComparingLong(user -> user.bytesIn() + user.bytesOut())
+                        .reversed();
+            case CONNECTIONS -> Comparator.comparingInt(User::connections).reversed();
+            case THROTTLED ->
+                Comparator.comparingInt(User::throttledPercent)
+                        .thenComparing(User::throttled)
+                        .reversed();
+            case NAME -> Comparator.comparing(User::name);
+        };
+    }
+
+    private static Table table(List<User> users) {
+        Table table = Table.of(
+                "USER", "CONNECTIONS", "IN/S", "OUT/S", "THROTTLED", "TOTAL IN", "TOTAL OUT", "TOTAL THROTTLED");
+        users.forEach(user -> table.row(
+                user.name(),
+                Amounts.count(user.connections()),
+                Amounts.bytes(user.bytesInRate()),
+                Amounts.bytes(user.bytesOutRate()),
+                user.throttledPercent() + "%",
+                Amounts.bytes(user.bytesIn()),
+                Amounts.bytes(user.bytesOut()),
+                Amounts.span(user.throttled())));
+        return table;
+    }
+
+    private static void json(
+            JsonWriter json,
+            DescribeUserUsage.Result usage,
+            List<User> users,
+            List<DescribePrefixLimits.Prefix> prefixes) {
+        json.object().name("users").array();
+        users.forEach(user -> json.object()
+                .field("name", user.name())
+                .field("connections", user.connections())
+                .field("bytesIn", user.bytesIn())
+                .field("bytesOut", user.bytesOut())
+                .field("throttledMs", user.throttled().toMillis())
+                .field("bytesInRate", user.bytesInRate())
+                .field("bytesOutRate", user.bytesOutRate())
+                .field("throttledPercent", user.throttledPercent())
+                .endObject());
+        json.endArray().name("onlyOwn").value(usage.onlyOwn()).name("missing").array();
+        usage.missing()
+                .forEach(each -> json.object()
+                        .field("broker", each.broker().value())
+                        .field("reason", each.reason())
+                        .endObject());
+        LimitViews.json(json.endArray().name("prefixes"), prefixes);
+        json.endObject();
+    }
+}
