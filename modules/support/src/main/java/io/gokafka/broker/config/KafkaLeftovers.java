@@ -131,7 +131,7 @@ public final class KafkaLeftovers {
     }
 
     private Stream<String> items(String setting) {
-        return Stream.ofNullable(variables.get(setting))
+        return Optional.ofNullable(variables.get(setting)).stream()
                 .flatMap(variable -> Stream.of(variable.value().split(",")))
                 .map(String::strip)
                 .filter(item -> !item.isEmpty());
