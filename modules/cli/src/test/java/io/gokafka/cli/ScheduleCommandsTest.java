@@ -11,6 +11,7 @@ import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.CancelSchedule;
 import io.gokafka.api.request.CancelSchedule.Outcome;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.ListSchedules.Schedule;
@@ -172,7 +173,20 @@ class ScheduleCommandsTest {
     }
 
     @Test
-    void scheduleTopicIsNotReadAsAQueue() {
+    void queueOnANewScheduleTopicIsRefusedBeforeTheFirstChange() {
+        cluster.answering(DescribeConfig.class, _ -> new DescribeConfig.Result(List.of()));
+
+        Shell.Result result = new Shell(cluster)
+                .input("{topics: {soon: {config: {schedule.target: mails}}}, queues: {mailer: {topic: soon}}}")
+                .run("apply", "-");
+
+        assertTrue(result.err().contains("read the target topic mails; nothing was changed"), result.err());
+        assertEquals(List.of(), cluster.asked(CreateTopic.class));
+    }
+
+    @Test
+    void scheduleTopicIsNeitherEmptiedNorReadAsAQueue() {
+        assertRefused(1, "gokafka schedules cancel later --all", "topics empty later");
         assertRefused(1, "read the target topic mails", "consume later --queue mailer");
     }
 

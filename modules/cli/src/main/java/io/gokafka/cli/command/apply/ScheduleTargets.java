@@ -1,24 +1,57 @@
 package io.gokafka.cli.command.apply;
 
 import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.cli.command.shared.JobTopics;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.Manifest;
+import io.gokafka.cli.manifest.QueueKeys;
 import io.gokafka.cli.text.Texts;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Checks the targets of a file's schedule topics. The brokers check each topic alone, and do not know the file's other new topics. */
+/**
+ * Checks the targets of a file's schedule topics, and that no queue begins to read a schedule topic. The brokers check
+ * each topic alone, and do not know the file's other new topics.
+ */
 record ScheduleTargets(Manifest manifest, LiveState live, Consumer<String> warnings) {
     void check() {
         for (Manifest.Topic topic : manifest.topics()) {
             ScheduledRecords.targetOf(topic.settings()).ifPresent(target -> check(topic, target));
         }
+        manifest.queues().forEach(this::checkJobs);
+    }
+
+    private void checkJobs(Manifest.Queue queue) {
+        for (String topic : queue.topics().isEmpty() ? List.of(queue.name()) : queue.topics()) {
+            Map<String, String> settings = Optional.ofNullable(live.topics().get(topic))
+                    .map(Metadata.Topic::configs)
+                    .or(() -> declared(topic).map(Manifest.Topic::settings))
+                    .orElse(Map.of());
+            JobTopics.problem(topic, settings)
+                    .filter(_ -> isAdded(queue, topic))
+                    .ifPresent(problem -> {
+                        throw CliException.failed(queue.place() + ": " + problem + "; nothing was changed");
+                    });
+        }
+    }
+
+    /** A queue's name stands for its topic only while the queue has no topic. */
+    private boolean isAdded(Manifest.Queue queue, String topic) {
+        List<String> present = QueueKeys.topicsIn(live.settingsOfGroup(queue.name()));
+        return queue.topics().isEmpty() ? present.isEmpty() : !present.contains(topic);
+    }
+
+    private Optional<Manifest.Topic> declared(String name) {
+        return manifest.topics().stream()
+                .filter(topic -> topic.name().equals(name))
+                .findFirst();
     }
 
     private void check(Manifest.Topic topic, String target) {
-        Optional<Manifest.Topic> declared = manifest.topics().stream()
-                .filter(other -> other.name().equals(target))
-                .findFirst();
+        Optional<Manifest.Topic> declared = declared(target);
         if (declared.flatMap(other -> ScheduledRecords.targetOf(other.settings()))
                 .isPresent()) {
             throw CliException.failed(topic.place() + ": schedule.target names the schedule topic " + target
