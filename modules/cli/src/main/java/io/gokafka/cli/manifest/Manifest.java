@@ -1,5 +1,6 @@
 package io.gokafka.cli.manifest;
 
+import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
@@ -10,7 +11,12 @@ import java.util.Optional;
 
 /** What a file declares, in the file's order. What a part leaves empty stays as the cluster has it. */
 public record Manifest(
-        Optional<TargetCluster> target, List<Topic> topics, List<Queue> queues, List<User> users, List<Quota> quotas) {
+        Optional<TargetCluster> target,
+        List<Topic> topics,
+        List<Queue> queues,
+        List<User> users,
+        List<Quota> quotas,
+        List<Limits> limits) {
     /** A topic with its own settings. */
     public record Topic(
             Place place,
@@ -28,6 +34,9 @@ public record Manifest(
      * @param hasPassword whether the user is expected to have a password
      */
     public record User(Place place, String name, Optional<Path> passwordFile, boolean hasPassword, List<Acl> acls) {}
+
+    /** The limits of a prefix of topics. The prefix has no star. */
+    public record Limits(Place place, String prefix, Map<PrefixLimit, Long> values) {}
 
     /** The limits of a user, a client id or an address. */
     public record Quota(Place place, QuotaEntity entity, Map<QuotaType, Double> limits) {}

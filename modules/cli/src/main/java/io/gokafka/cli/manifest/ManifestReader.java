@@ -34,10 +34,10 @@ public final class ManifestReader {
 
     /** The same for a stream that stands for a file. */
     public static Manifest read(Path file, InputStream in) throws IOException {
-        Yaml root =
-                YamlReader.read(file.toString(), in).only(List.of("cluster", "topics", "queues", "users", "quotas"));
+        Yaml root = YamlReader.read(file.toString(), in)
+                .only(List.of("cluster", "topics", "queues", "users", "quotas", "limits"));
         if (root instanceof Yaml.Nothing) {
-            throw root.place().mistake("the file is empty; it takes the keys topics, queues, users and quotas");
+            throw root.place().mistake("the file is empty; it takes the keys topics, queues, users, quotas and limits");
         }
         return new Manifest(
                 root.find("cluster").map(TargetCluster::read),
@@ -46,7 +46,8 @@ public final class ManifestReader {
                         .map(ManifestReader::queue)
                         .toList(),
                 AccessReader.users(root.section("users"), file),
-                AccessReader.quotas(root.section("users"), root.section("quotas")));
+                AccessReader.quotas(root.section("users"), root.section("quotas")),
+                LimitsSection.read(root.section("limits")));
     }
 
     private static List<Manifest.Topic> topics(Yaml section) {

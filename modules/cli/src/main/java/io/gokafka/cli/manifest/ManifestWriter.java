@@ -50,6 +50,7 @@ public final class ManifestWriter {
         root.put("queues", byName(manifest.queues(), Manifest.Queue::name, ManifestWriter::queue));
         root.put("users", byName(manifest.users(), Manifest.User::name, ManifestWriter::user));
         root.put("quotas", manifest.quotas().stream().map(ManifestWriter::quota).toList());
+        root.put("limits", byName(manifest.limits(), each -> each.prefix() + "*", LimitsSection::fields));
         Buffer out = new Buffer();
         new Dump(DumpSettings.builder()
                         .setSchema(new FailsafeSchema())

@@ -39,14 +39,14 @@ import org.jspecify.annotations.Nullable;
         examples = {"gokafka export > cluster.yaml", "gokafka export --only topics,queues"},
         details = "The file is for [`apply`](#apply), and has no secrets.")
 public final class ExportCommand implements Command {
-    private static final List<String> PARTS = List.of("topics", "queues", "users", "quotas");
+    private static final List<String> PARTS = List.of("topics", "queues", "users", "quotas", "limits");
     private static final Place NO_FILE = new Place("the cluster", 0);
 
     @Parameter(
             names = "--only",
             order = 1,
             placeholder = "PART[,PART]",
-            description = "Only some of topics, queues, users (with their ACLs) and quotas")
+            description = "Only some of topics, queues, users (with their ACLs), quotas and limits")
     private @Nullable String only;
 
     @ParametersDelegate
@@ -67,7 +67,8 @@ public final class ExportCommand implements Command {
                             part("topics", () -> topics(live, invocation.err())),
                             part("queues", () -> queues(live, invocation.err())),
                             part("users", () -> users(live)),
-                            part("quotas", () -> quotas(client)))));
+                            part("quotas", () -> quotas(client)),
+                            part("limits", () -> limits(client)))));
         }
         return ExitCode.OK;
     }
@@ -145,6 +146,19 @@ public final class ExportCommand implements Command {
                 throw e;
             }
             return List.of();
+        }
+    }
+
+    private static List<Manifest.Limits> limits(GokafkaClient client) {
+        try {
+            return client.access().prefixLimits().stream()
+                    .map(each -> new Manifest.Limits(NO_FILE, each.prefix(), each.limits()))
+                    .toList();
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNSUPPORTED) {
+                throw e;
+            }
+            return List.of(); // an earlier version has no limits
         }
     }
 

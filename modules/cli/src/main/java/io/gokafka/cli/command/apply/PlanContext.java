@@ -41,13 +41,14 @@ record PlanContext(LiveState live, ApplyOptions options, Remarks remarks) {
 
     private ClusterAccess access(Runnable onDenied) {
         return new ClientAccess(client(), denial -> {
-            if (!options.onlyShows()) {
-                throw denial;
-            }
-            remarks.cannotCheck(
-                    "this user may not make the changes that are marked as unchecked, so the brokers have not checked those changes");
-            onDenied.run();
-        });
+                    if (!options.onlyShows()) {
+                        throw denial;
+                    }
+                    remarks.cannotCheck(
+                            "this user may not make the changes that are marked as unchecked, so the brokers have not checked those changes");
+                    onDenied.run();
+                })
+                .ignoringLimits();
     }
 
     /** Whether to remove something that the file does not list, and that only {@code --prune-all} removes. {@code --prune} names what stays. */

@@ -32,6 +32,7 @@ record Planner(GokafkaClient client, ApplyOptions options, Remarks remarks) {
         awaitBrokers(replicas, patience);
         PlanContext context = new PlanContext(live, options, remarks);
         List<Step> steps = Stream.of(
+                        new LimitPlanner(context).plan(manifest),
                         new TopicPlanner(context).plan(manifest.topics()),
                         new QueuePlanner(context, manifest.topics()).plan(manifest.queues()),
                         new QuotaPlanner(context).plan(manifest.quotas(), manifest.users()),

@@ -9,6 +9,7 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.CheckPrefixLimits;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;
@@ -18,6 +19,7 @@ import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.JobTopics;
+import io.gokafka.cli.command.shared.LimitCheck;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.QueueKeys;
@@ -72,6 +74,14 @@ public final class QueueSetup {
     /** What the checks have found. {@code listing} is the change that names the topics. */
     public record Checked(
             boolean isNew, String topic, Map<String, String> settings, List<Change> changes, List<Change> listing) {
+        /** The topic of the jobs and the dead-letter topic, as far as the limits of prefixes look at new topics. */
+        public List<CheckPrefixLimits.Topic> newTopics(String jobs, int partitions) {
+            return List.of(
+                    new CheckPrefixLimits.Topic(jobs, partitions, 0, Map.of(), false),
+                    new CheckPrefixLimits.Topic(
+                            letters(), 1, 0, Map.of("cleanup.policy", "delete", "retention.ms", "-1"), false));
+        }
+
         /** The dead-letter topic. */
         public String letters() {
             return settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
@@ -121,6 +131,7 @@ public final class QueueSetup {
         client.groups().checkSettings(group, queue.allChanges());
         String topic = queue.topic();
         Map<String, String> settings = queue.settings();
+        checkLimits(queue, partitions.orElse(0));
         Metadata.Topic jobs = ensure(topic, partitions.orElse(0), Map.of());
         Map<String, String> ofJobs = valuesOf(client.topics().settings(topic));
         warnAbout(jobs, ofJobs, partitions);
@@ -171,6 +182,16 @@ public final class QueueSetup {
                                 each.documentation()))
                 .toList();
         return changedSettings(inherited, given, deadLetterPrefix());
+    }
+
+    private void checkLimits(Checked queue, int partitions) {
+        List<CheckPrefixLimits.Topic> missing = queue.newTopics(queue.topic(), partitions).stream()
+                .filter(each -> find(each.name()).isEmpty())
+                .toList();
+        LimitCheck.violation(client, List.of(), missing).ifPresent(found -> {
+            throw CliException.failed(
+                    found.message() + "; nothing was changed. For other settings, create the topic before the queue");
+        });
     }
 
     private static Change set(String name, String value) {

@@ -2,6 +2,7 @@ package io.gokafka.cli.command.shared;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CheckPrefixLimits;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
@@ -31,6 +32,7 @@ public final class ClientAccess implements ClusterAccess {
             Set.of(ErrorCode.TOPIC_DENIED, ErrorCode.GROUP_DENIED, ErrorCode.CLUSTER_DENIED);
 
     private final GokafkaClient client;
+    private final boolean ignoresLimits;
     private final Consumer<RequestException> onDeniedChange;
     private @Nullable Map<TopicPartition, Long> sizes;
 
@@ -43,8 +45,18 @@ public final class ClientAccess implements ClusterAccess {
 
     /** For a dry run: {@link #validate} passes a missing right to {@code onDeniedChange}, in the caller's thread. */
     public ClientAccess(GokafkaClient client, Consumer<RequestException> onDeniedChange) {
+        this(client, onDeniedChange, false);
+    }
+
+    private ClientAccess(GokafkaClient client, Consumer<RequestException> onDeniedChange, boolean ignoresLimits) {
+        this.ignoresLimits = ignoresLimits;
         this.client = client;
         this.onDeniedChange = onDeniedChange;
+    }
+
+    /** {@link #validate} then passes over the present limits of prefixes. For a caller that changes those limits first, and has made a {@link LimitCheck}. */
+    public ClientAccess ignoringLimits() {
+        return new ClientAccess(client, onDeniedChange, true);
     }
 
     /** A dry run warns of a missing right to change, and goes on. */
@@ -64,6 +76,9 @@ public final class ClientAccess implements ClusterAccess {
         try {
             return Optional.of(ask(request));
         } catch (RequestException e) {
+            if (ignoresLimits && CheckPrefixLimits.Violation.isCauseOf(e.failure())) {
+                return Optional.empty();
+            }
             if (!DENIALS.contains(e.code())) {
                 throw e;
             }

@@ -1,0 +1,162 @@
+package io.gokafka.cli.command.apply;
+
+import io.gokafka.api.request.AlterPrefixLimits;
+import io.gokafka.api.request.CheckPrefixLimits;
+import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.PrefixLimit;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.admin.ClusterAccess;
+import io.gokafka.cli.command.queues.QueueSetup;
+import io.gokafka.cli.command.shared.LimitCheck;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.manifest.Manifest;
+import io.gokafka.cli.manifest.Place;
+import io.gokafka.cli.text.Amounts;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans the limits of a file, and checks all topics of the file together under those limits. The steps run before the steps of the topics. */
+record LimitPlanner(PlanContext context) {
+    List<Step> plan(Manifest manifest) {
+        Map<String, DescribePrefixLimits.Prefix> others = new HashMap<>(
+                manifest.limits().isEmpty()
+                        ? context.unlisted("limits", this::present)
+                        : Step.checked(manifest.limits().getFirst().place(), this::present));
+        List<AlterPrefixLimits> changes = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
+        for (Manifest.Limits wanted : manifest.limits()) {
+            Optional<DescribePrefixLimits.Prefix> now = Optional.ofNullable(others.remove(wanted.prefix()));
+            change(wanted, limitsOf(now)).ifPresent(change -> {
+                changes.add(change);
+                steps.addAll(context.validated(
+                        new AlterPrefixLimits(change.prefix(), change.set(), change.remove(), true),
+                        List.of(step(wanted.place(), change, now))));
+            });
+        }
+        context.keepsOthers(
+                "limits", others.keySet().stream().map(LimitPlanner::name).toList());
+        checkTopics(manifest, changes);
+        return steps;
+    }
+
+    private Map<String, DescribePrefixLimits.Prefix> present() {
+        return context.client().access().prefixLimits().stream()
+                .collect(Collectors.toMap(DescribePrefixLimits.Prefix::prefix, each -> each));
+    }
+
+    private Optional<AlterPrefixLimits> change(Manifest.Limits wanted, Map<PrefixLimit, Long> now) {
+        Map<PrefixLimit, Long> set = new TreeMap<>(wanted.values());
+        now.forEach(set::remove);
+        List<PrefixLimit> removed = now.keySet().stream()
+                .sorted()
+                .filter(kind -> !wanted.values().containsKey(kind)
+                        && context.removes(wanted.place(), kind.key() + " of " + name(wanted.prefix())))
+                .toList();
+        return set.isEmpty() && removed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new AlterPrefixLimits(wanted.prefix(), set, removed, false));
+    }
+
+    private Step step(Place place, AlterPrefixLimits change, Optional<DescribePrefixLimits.Prefix> now) {
+        String name = name(change.prefix());
+        List<String> lines = new ArrayList<>(List.of((now.isEmpty() ? "+" : "~") + " limits of " + name));
+        List<String> objections = new ArrayList<>();
+        new TreeMap<>(change.set()).forEach((kind, value) -> lines.add(line(kind, limitsOf(now), kind.text(value))));
+        for (PrefixLimit kind : change.remove()) {
+            lines.add(line(kind, limitsOf(now), "not set"));
+            objections.add(name + " would lose the limit " + kind.key());
+        }
+        // An operator may have raised the limit in an emergency.
+        now.filter(use -> !use.isFull()
+                        && use.bytes() >= change.set().getOrDefault(PrefixLimit.MAX_BYTES, Long.MAX_VALUE))
+                .ifPresent(use -> objections.add(
+                        name + " stores " + Amounts.bytes(use.bytes()) + ", and would take no new records"));
+        return new Step(
+                place,
+                lines,
+                objections,
+                List.of(),
+                () -> context.client().access().alterPrefixLimits(change));
+    }
+
+    private void checkTopics(Manifest manifest, List<AlterPrefixLimits> changes) {
+        Map<String, Planned> topics = plannedTopics(manifest);
+        try {
+            LimitCheck.violation(
+                            context.client(),
+                            changes,
+                            topics.values().stream().map(Planned::topic).toList())
+                    .ifPresent(found -> {
+                        throw CliException.failed(Objects.requireNonNull(topics.get(found.topic()))
+                                        .place() + ": " + found.message() + "; nothing was changed");
+                    });
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED) {
+                throw e;
+            }
+            context.remarks()
+                    .cannotCheck(
+                            "this user may not describe the cluster, so the topics are not checked against the file's limits");
+        }
+    }
+
+    private record Planned(Place place, CheckPrefixLimits.Topic topic) {}
+
+    /** The file's topics, and the topics that its queues create. */
+    private Map<String, Planned> plannedTopics(Manifest manifest) {
+        Map<String, Planned> topics = new LinkedHashMap<>();
+        for (Manifest.Topic each : manifest.topics()) {
+            Map<String, String> retention = new HashMap<>(each.settings());
+            retention
+                    .keySet()
+                    .retainAll(Set.of("retention.ms", "cleanup.policy")); // keeps the request of a large file small
+            topics.put(
+                    each.name(),
+                    new Planned(
+                            each.place(),
+                            new CheckPrefixLimits.Topic(
+                                    each.name(),
+                                    each.partitions().orElse(0),
+                                    each.replicationFactor().orElse(0),
+                                    retention,
+                                    context.options().prunes())));
+        }
+        ClusterAccess.each(manifest.queues(), queue -> Step.checked(queue.place(), () -> missingTopics(queue))).stream()
+                .flatMap(List::stream)
+                .forEach(each -> topics.putIfAbsent(each.topic().name(), each));
+        return topics;
+    }
+
+    private List<Planned> missingTopics(Manifest.Queue queue) {
+        QueueSetup.Checked setup = new QueueSetup(context.client(), queue.name())
+                .check(queue.topics().stream().findFirst(), queue.settings());
+        return Stream.concat(Stream.of(setup.topic()), queue.topics().stream())
+                .flatMap(jobs -> setup.newTopics(jobs, 0).stream())
+                .filter(topic -> !context.live().topics().containsKey(topic.name()))
+                .map(topic -> new Planned(queue.place(), topic))
+                .toList();
+    }
+
+    private static Map<PrefixLimit, Long> limitsOf(Optional<DescribePrefixLimits.Prefix> prefix) {
+        return prefix.map(DescribePrefixLimits.Prefix::limits).orElse(Map.of());
+    }
+
+    private static String line(PrefixLimit kind, Map<PrefixLimit, Long> now, String after) {
+        Long before = now.get(kind);
+        return "    " + kind.key() + ": " + (before == null ? "" : kind.text(before) + " -> ") + after;
+    }
+
+    private static String name(String prefix) {
+        return "prefix '" + prefix + "*'";
+    }
+}
