@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
+import io.gokafka.api.source.SourceGroups;
 import io.gokafka.api.source.SourceSettings;
 import io.gokafka.api.source.SourceTopics;
 import java.util.List;
@@ -102,6 +103,20 @@ final class BehindSourceTest {
             assertEquals(List.of(), topics(source));
             kafka.brokers().getFirst().knownBrokers = 2;
             assertNoAnswer("disagree on which brokers are up", () -> topics(source));
+        }
+    }
+
+    @Test
+    void streamsGroupsAreListedAndEachBrokerWithoutSettingsFails() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withZooKeeper();
+                Source source = open(kafka)) {
+            kafka.brokers().getLast().groups = List.of("consumer", "streams");
+            assertEquals(
+                    List.of(new SourceGroups.Group("streams", true)),
+                    source.groups().streamsGroups());
+            var brokers = source.access().brokers();
+            assertEquals(3, brokers.size());
+            brokers.values().forEach(each -> assertThrows(SourceException.Refused.class, each::value));
         }
     }
 

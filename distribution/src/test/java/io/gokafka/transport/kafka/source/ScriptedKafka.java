@@ -42,6 +42,9 @@ public final class ScriptedKafka implements AutoCloseable {
         /** How many brokers this broker names. */
         public volatile int knownBrokers = 3;
 
+        /** Each group is named after its protocol. */
+        volatile List<String> groups = List.of();
+
         volatile String clusterId = "scripted";
         volatile LongSupplier metadataOffset = () -> 99;
     }
@@ -133,7 +136,13 @@ public final class ScriptedKafka implements AutoCloseable {
             case METADATA -> metadata(broker);
             case DESCRIBE_ACLS -> acls(broker);
             case DESCRIBE_QUORUM -> quorum();
-            case LIST_GROUPS -> new ListGroupsResponseData();
+            case LIST_GROUPS ->
+                new ListGroupsResponseData()
+                        .setGroups(broker.groups.stream()
+                                .map(name -> new ListGroupsResponseData.ListedGroup()
+                                        .setGroupId(name)
+                                        .setProtocolType(name))
+                                .toList());
             default -> throw new AssertionError("not scripted: " + key);
         };
     }

@@ -17,7 +17,7 @@ import io.gokafka.client.GokafkaClient;
         examples = "gokafka links check --from kafka1:9092 --topics 'orders*,users'",
         details = """
                 The command changes nothing, and needs `--from`. The exit code is 1 when something stands in the way.
-                The command also names the settings of the source's brokers whose lack can stop an application here.
+                The command also names each difference from the source's brokers that can stop an application.
 
                 `--source-config` has [the TLS and SASL
                 settings](docs/guides/moving-from-kafka.md#the-file-of---source-config) for the source. A gokafka source
