@@ -2,6 +2,7 @@ package io.gokafka.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.cli.command.shared.Connector;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.client.GokafkaClient;
@@ -22,15 +23,21 @@ public final class InProcessCommand {
 
     /** Runs a command to its end, with an empty input. Throws when the command takes longer than {@link Image#PATIENCE_SECONDS}. */
     public static Image.Result run(Map<String, String> environment, String... args) {
-        return run(environment, "", false, args);
+        return run(environment, "", false, GokafkaClient::connect, args);
+    }
+
+    /** The same with the clients of a connector. */
+    public static Image.Result run(Connector connector, String input, String... args) {
+        return run(Map.of(), input, false, connector, args);
     }
 
     /** The same at a terminal, at which a person types this text. */
     public static Image.Result typing(String typed, Map<String, String> environment, String... args) {
-        return run(environment, typed, true, args);
+        return run(environment, typed, true, GokafkaClient::connect, args);
     }
 
-    private static Image.Result run(Map<String, String> environment, String typed, boolean isAttended, String[] args) {
+    private static Image.Result run(
+            Map<String, String> environment, String typed, boolean isAttended, Connector connector, String[] args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
@@ -41,7 +48,7 @@ public final class InProcessCommand {
                 environment,
                 isAttended);
         int exit = CompletableFuture.supplyAsync(
-                        () -> Main.run(() -> List.of(args), terminal, GokafkaClient::connect),
+                        () -> Main.run(() -> List.of(args), terminal, connector),
                         Thread.ofPlatform().daemon()::start)
                 .orTimeout(Image.PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join();

@@ -104,7 +104,90 @@ final class ApplyIT {
                                 .toList());
                 assertEquals("007", client.topics().describe("007").name());
             }
+            anotherClusterIsRefused(cluster);
+            aPauseNeedsForce(cluster);
+            aReaderGetsAnUncheckedPlan(cluster);
+            anInheritedPolicyIsNotOwn(cluster);
         }
+    }
+
+    private void anotherClusterIsRefused(TestCluster cluster) throws Exception {
+        Image.Result refused = cluster.attempt("apply", file("{cluster: staging, topics: {new: }}"), "--force");
+        assertEquals(2, refused.exit());
+        assertHas("this cluster has the name shop", refused.err());
+        for (String drift : List.of("new: ", "orders: {partitions: 2}")) {
+            assertEquals(
+                    4,
+                    cluster.attempt(
+                                    "apply",
+                                    file("{cluster: [staging, shop], topics: {" + drift + "}}"),
+                                    "--detailed-exit-code")
+                            .exit());
+        }
+    }
+
+    private void aPauseNeedsForce(TestCluster cluster) throws Exception {
+        String file = file(
+                "topics: {later: {config: {cleanup.policy: compact, schedule.target: mails, schedule.paused: false}}}");
+        assertHas(
+                "is a schedule topic",
+                cluster.attempt("apply", file(Files.readString(Path.of(file)) + "\nqueues: {later: }"), "--dry-run")
+                        .err());
+        cluster.run("apply", file);
+        cluster.run("topics", "alter", "later", "--config", "schedule.paused=true");
+        assertHas("is paused", cluster.attempt("apply", file).err());
+        assertHas("true -> false", cluster.run("apply", file, "--force"));
+    }
+
+    private void aReaderGetsAnUncheckedPlan(TestCluster cluster) throws Exception {
+        String users = file("""
+                users:
+                  viewer:
+                    password-file: password
+                    allow:
+                      - {topic: "*", operations: &sees [describe, describe-configs]}
+                      - {group: "*", operations: *sees}
+                      - {cluster: true, operations: *sees}
+                    deny: {topic: no, operations: all}
+                """);
+        cluster.run("apply", users);
+        assertHas(
+                "password of user viewer cannot be compared",
+                cluster.run("apply", users, "--check", "--output", "json"));
+        String login = "security.protocol=SASL_SSL\nssl.ca.location=" + folder.resolve("one/secure/ca.pem")
+                + "\nsasl.username\u00a0=viewer\nsasl.password=";
+        cluster.logInWith(Path.of(file(login + "s3cret")));
+
+        String next = file(SHOP.replace("  no:", "  new:")
+                .replace("attempts: 8", "attempts: 9")
+                .replace("250.5", "9"));
+        String plan = cluster.run("apply", next, "--dry-run");
+        for (String line :
+                List.of("~ topic orders", "by default", "~ queue mailer", "each client id", "on topic 'orders*'")) {
+            assertHas(line + " (unchecked)", plan);
+        }
+        assertHas("nothing was changed", cluster.attempt("apply", next).err());
+        assertEquals(
+                1,
+                cluster.attempt("apply", file("topics: {no: }"), "--detailed-exit-code")
+                        .exit());
+        assertHas("40 days", cluster.run("topics", "alter", "orders", "--config", "retention.ms=40d", "--dry-run"));
+
+        cluster.logInWith(Path.of(file(login + "'s3cret'")));
+        assertHas("quotes", cluster.attempt("topics", "list").err());
+        cluster.logInWith(folder.resolve("one/secure/client.properties"));
+    }
+
+    private void anInheritedPolicyIsNotOwn(TestCluster cluster) throws Exception {
+        cluster.run("brokers", "alter", "--config", "log.cleanup.policy=delete");
+        cluster.run("produce", "no", "--key", "a", "value");
+        assertEquals(
+                1,
+                cluster.attempt("apply", file("topics: {no: {config: {cleanup.policy: delete}}}"), "--check")
+                        .exit());
+        assertHas(
+                "up to 1 record",
+                cluster.run("brokers", "alter", "--config", "log.cleanup.policy=compact", "--dry-run"));
     }
 
     @Test
