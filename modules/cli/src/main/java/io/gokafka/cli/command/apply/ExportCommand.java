@@ -52,6 +52,8 @@ public final class ExportCommand implements Command {
     @ParametersDelegate
     private final ConnectionOptions connection = new ConnectionOptions();
 
+    private final List<String> deniedParts = new ArrayList<>();
+
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
@@ -70,6 +72,11 @@ public final class ExportCommand implements Command {
                             part("quotas", () -> quotas(client)),
                             part("limits", () -> limits(client)))));
         }
+        for (String part : deniedParts) {
+            String gap = part + " are left out, because the exporting user may not read them";
+            invocation.out().line("# The " + gap + ".");
+            invocation.err().println("warning: the " + gap);
+        }
         return ExitCode.OK;
     }
 
@@ -81,6 +88,10 @@ public final class ExportCommand implements Command {
         try {
             return parts().contains(name) ? reader.get() : List.of();
         } catch (RequestException e) {
+            if (only == null && e.code() == ErrorCode.CLUSTER_DENIED) { // a team exports what belongs to the team
+                deniedParts.add(name);
+                return List.of();
+            }
             throw CliException.of(
                     ErrorReport.of(e).exitCode(),
                     "the " + name + " cannot be exported: " + e.getMessage() + "; --only leaves a part out",

@@ -114,7 +114,11 @@ public final class QueueSetup {
         Map<String, String> settings = valuesOf(before);
         settings.putAll(changed);
         String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
-        checkDeadLetterTopic(letters, topic, prefix);
+        try {
+            checkDeadLetterTopic(letters, topic, prefix);
+        } catch (RequestException e) {
+            throw withAdvice(letters, e);
+        }
         List<Change> changes = changed.entrySet().stream()
                 .map(each -> set(each.getKey(), each.getValue()))
                 .toList();
@@ -128,6 +132,14 @@ public final class QueueSetup {
     /** {@code given} has the group's settings that flags name. */
     public Result run(Optional<String> named, Optional<Integer> partitions, Map<String, String> given) {
         Checked queue = check(named, given);
+        try {
+            return run(queue, partitions);
+        } catch (RequestException e) {
+            throw withAdvice(queue.letters(), e);
+        }
+    }
+
+    private Result run(Checked queue, Optional<Integer> partitions) {
         client.groups().checkSettings(group, queue.allChanges());
         String topic = queue.topic();
         Map<String, String> settings = queue.settings();
@@ -270,6 +282,19 @@ public final class QueueSetup {
                     + " exists, and takes no dead letters; give another --dead-letter-topic, or run: gokafka topics alter "
                     + letters + " --config " + DeadLetter.TOPIC_SWITCH + "=true");
         }
+    }
+
+    /** A team's ACL on its own prefix does not cover the dead-letter topic. A broker names only the first of several missing rights. */
+    private static RequestException withAdvice(String letters, RequestException refusal) {
+        String message = refusal.failure().message();
+        if (refusal.code() != ErrorCode.TOPIC_DENIED || !message.contains("'" + letters + "'; ")) {
+            return refusal;
+        }
+        return new RequestException(
+                refusal.code(),
+                message.substring(0, message.lastIndexOf("; ")) + ", which is the queue's dead-letter topic;"
+                        + " an administrator gives the rights by: gokafka acls allow USER --topic " + letters
+                        + " --all");
     }
 
     private void warnAbout(Metadata.Topic jobs, Map<String, String> settings, Optional<Integer> partitions) {

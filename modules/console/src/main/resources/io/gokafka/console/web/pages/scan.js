@@ -6,6 +6,9 @@ const KEPT = 500;
 const LIVE_STEP = 200;
 const LIVE_PAUSE_MILLIS = 700;
 
+/** A step may wait for the user's quota at each partition. The page's other calls show a frozen broker. */
+const STEP_TIMEOUT_MILLIS = 600000;
+
 const EMPTY = { records: [], found: 0, scanned: 0, undecoded: 0, failures: [] };
 
 export const isSearch = query => !!(query.search || query.filter);
@@ -48,7 +51,7 @@ export function useScan(topic, query) {
       const limit = live && now.high ? LIVE_STEP : size - now.found;
       let isIdle = true;
       try {
-        const step = await call('POST', path`topics/${topic}/search`, { ...fields, limit, cursor, direction: backward ? 'backward' : 'forward' }, { signal, changes: false });
+        const step = await call('POST', path`topics/${topic}/search`, { ...fields, limit, cursor, direction: backward ? 'backward' : 'forward' }, { signal, changes: false, timeout: STEP_TIMEOUT_MILLIS });
         now = advanced(now, step, backward);
         now.secondsLeft = ((Date.now() - began) / 1000) * (now.left / Math.max(1, now.scanned));
         isIdle = !step.left || !step.scanned;
