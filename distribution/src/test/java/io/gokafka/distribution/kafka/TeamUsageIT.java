@@ -57,13 +57,18 @@ class TeamUsageIT {
         succeed("consume", topic);
 
         try (GokafkaClient team = cluster.grpc(password(user))) {
+            Await.until(
+                    "the figures are current",
+                    Kafka.PATIENCE,
+                    () -> team.access().usage().users().stream()
+                            .anyMatch(each -> each.bytesOut() > 3000 && each.connections() > 0));
             List<DescribeUserUsage.User> seen = team.access().usage().users();
             assertEquals(
                     List.of(user),
                     seen.stream().map(DescribeUserUsage.User::name).toList());
             DescribeUserUsage.User own = seen.getFirst();
-            assertTrue(own.bytesOut() > 3000 && own.bytesIn() > own.bytesOut(), own::toString);
-            assertTrue(own.connections() > 0 && own.throttled().isPositive(), own::toString);
+            assertTrue(own.bytesIn() > own.bytesOut(), own::toString);
+            assertTrue(own.throttled().isPositive(), own::toString);
         }
         String all = cluster.gokafka(
                 "usage", "--command-config", cluster.properties().toString());
