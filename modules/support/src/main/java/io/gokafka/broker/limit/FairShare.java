@@ -84,7 +84,7 @@ public final class FairShare {
             return Optional.empty();
         }
         Teams now = teams.get();
-        if (!now.areSeveral()) {
+        if (!now.areSeveral() || added > limit) {
             return used + added <= limit
                     ? Optional.empty()
                     : Optional.of(new Shortage(Shortage.Cause.LIMIT, limit, used, used));

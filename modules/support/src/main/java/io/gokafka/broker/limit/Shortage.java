@@ -4,12 +4,12 @@ package io.gokafka.broker.limit;
  * Why a {@link FairShare} has no room. All figures are in the unit of the limit.
  *
  * @param used what all teams hold
- * @param held what the asking team holds
+ * @param held what the asking team holds; equals {@code used} for {@link Cause#LIMIT}
  */
 public record Shortage(Cause cause, long limit, long used, long held) {
     /** The rule that refuses. */
     public enum Cause {
-        /** The cluster's only team has reached the limit. */
+        /** The cluster has one team, or the request alone is above the limit. */
         LIMIT,
         /** The team has its share of the limit. */
         SHARE,
