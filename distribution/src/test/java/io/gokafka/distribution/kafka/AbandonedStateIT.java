@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
@@ -64,6 +67,7 @@ final class AbandonedStateIT {
                 fill(broker, load);
                 assertServed(kafka, producer, "at the limits");
                 assertNewcomersAreRefused(kafka);
+                assertAResetCreatesNoQueue(cluster);
                 Await.until(
                         "the status names the client",
                         Kafka.PATIENCE,
@@ -130,6 +134,16 @@ final class AbandonedStateIT {
             String refusal = assertThrows(KafkaException.class, producer::initTransactions)
                     .toString();
             assertTrue(refusal.contains("policy"), refusal);
+        }
+    }
+
+    private static void assertAResetCreatesNoQueue(TestCluster cluster) {
+        try (GokafkaClient client = cluster.connect()) {
+            Map<TopicPartition, Long> starts = Map.of(new TopicPartition("bills", 0), 0L);
+            assertEquals(
+                    ErrorCode.STATE_LIMIT_REACHED,
+                    assertThrows(RequestException.class, () -> client.queues().reset("late", starts))
+                            .code());
         }
     }
 

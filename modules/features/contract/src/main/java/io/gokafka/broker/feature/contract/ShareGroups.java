@@ -19,11 +19,14 @@ public interface ShareGroups {
     /** Completes when the share group exists. Fails with {@code UNKNOWN_GROUP} otherwise. */
     CompletableFuture<Void> require(String group);
 
+    /** Creates a share group for a client, unless the group exists. Fails with {@code STATE_LIMIT_REACHED} when the group's team has no room. */
+    CompletableFuture<Void> create(String group, RequestContext client);
+
     /**
      * Runs an operation on a share group without members. This coordinator lets no member join until the operation has ended. Fails with
      * {@code GROUP_NOT_EMPTY} when the group has members.
      *
-     * @param create whether a missing group is created; else a missing group fails with {@code UNKNOWN_GROUP}
+     * @param create whether a missing group is created, as an import; else a missing group fails with {@code UNKNOWN_GROUP}
      * @param operation must not block, and its future must complete in a bounded time
      */
     <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation);
@@ -49,9 +52,9 @@ public interface ShareGroups {
     void beforeDeletion(Function<String, CompletableFuture<Void>> deleteState);
 
     /**
-     * Names what admits a share group that a member's join would create. Called at most once, while features are installed.
+     * Names what admits a share group that a client would create. Called at most once, while features are installed.
      *
-     * @param admit gets the group's name and the member's client, must not block, and refuses by a {@code RequestException}
+     * @param admit gets the group's name and the client, must not block, and refuses by a {@code RequestException}
      */
     void beforeCreation(BiConsumer<String, RequestContext> admit);
 }

@@ -222,6 +222,10 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return ERRORS.translate(() -> shares.whileEmpty(group, create, operation));
     }
 
+    CompletableFuture<Void> createShareGroup(String group, RequestContext caller, Runnable beforeCreation) {
+        return ERRORS.translate(() -> shares.create(group, caller, beforeCreation));
+    }
+
     /** Joins a classic group; {@link ClassicCoordinator#join} says how it fails. */
     public CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
         return ERRORS.translate(() -> {

@@ -33,6 +33,12 @@ final class ShareGroupService implements ShareGroups {
     }
 
     @Override
+    public CompletableFuture<Void> create(String group, RequestContext client) {
+        return ask(
+                group, coordinator -> coordinator.createShareGroup(group, client, () -> admit.accept(group, client)));
+    }
+
+    @Override
     public <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation) {
         return ask(group, coordinator -> coordinator.whileShareGroupIsEmpty(group, create, operation));
     }

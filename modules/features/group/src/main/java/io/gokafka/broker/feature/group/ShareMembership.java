@@ -150,6 +150,21 @@ final class ShareMembership {
         return List.copyOf(subscribers.keySet());
     }
 
+    /** Creates a missing group within the limits that hold for a join. */
+    CompletableFuture<Void> create(String name, RequestContext caller, Runnable beforeCreation) {
+        level.get().require(FeatureLevel.QUEUES, "share groups");
+        Limits.checkGroup(name);
+        return writer.askedBy(caller)
+                .decide(name, group -> {
+                    if (group.isShare()) {
+                        return Outcome.unchanged(true);
+                    }
+                    beforeCreation.run();
+                    return creation(group);
+                })
+                .thenAccept(_ -> {});
+    }
+
     /** Runs an operation on a group without members, and refuses new members until the operation has ended. */
     <T> CompletableFuture<T> whileEmpty(String name, boolean create, Supplier<CompletableFuture<T>> operation) {
         level.get().require(FeatureLevel.QUEUES, "share groups");

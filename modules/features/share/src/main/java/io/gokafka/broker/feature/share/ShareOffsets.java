@@ -9,6 +9,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ResetShareStates;
 import io.gokafka.api.request.ShareState;
@@ -52,8 +53,8 @@ final class ShareOffsets {
 
     void addTo(RequestRouter router) {
         router.addBlocking(DescribeShareOffsets.class, (request, _) -> describe(request));
-        router.add(AlterShareOffsets.class, (request, _) -> whileEmpty(request.group(), true, () -> alter(request)));
-        router.add(DeleteShareOffsets.class, (request, _) -> whileEmpty(request.group(), false, () -> delete(request)));
+        router.add(AlterShareOffsets.class, this::createAndAlter);
+        router.add(DeleteShareOffsets.class, (request, _) -> whileEmpty(request.group(), () -> delete(request)));
         router.addBlocking(CheckShareGroup.class, (request, _) -> new CheckShareGroup.Result(exists(request.group())));
     }
 
@@ -73,10 +74,18 @@ final class ShareOffsets {
                 .thenAccept(_ -> {});
     }
 
-    private <T> CompletableFuture<T> whileEmpty(String group, boolean create, ShareServices.Work<T> work) {
+    private CompletableFuture<AlterShareOffsets.Result> createAndAlter(
+            AlterShareOffsets request, RequestContext client) {
+        services.requireLevel();
+        checkName(request.group());
+        return groups.create(request.group(), client)
+                .thenCompose(_ -> whileEmpty(request.group(), () -> alter(request)));
+    }
+
+    private <T> CompletableFuture<T> whileEmpty(String group, ShareServices.Work<T> work) {
         services.requireLevel();
         checkName(group);
-        return groups.whileEmpty(group, create, () -> services.inBackground(work));
+        return groups.whileEmpty(group, false, () -> services.inBackground(work));
     }
 
     private boolean exists(String group) throws InterruptedException {
