@@ -108,6 +108,11 @@ final class ApplyIT {
             aPauseNeedsForce(cluster);
             aReaderGetsAnUncheckedPlan(cluster);
             anInheritedPolicyIsNotOwn(cluster);
+
+            cluster.run("groups", "alter", "mailer", "--delete-config", "share.isolation.level");
+            assertHas(
+                    "does not set share.isolation.level",
+                    cluster.attempt("export").err());
         }
     }
 

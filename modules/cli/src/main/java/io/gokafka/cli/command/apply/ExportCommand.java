@@ -9,10 +9,12 @@ import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
 import io.gokafka.broker.admin.ClusterAccess;
+import io.gokafka.cli.command.queues.QueueSetup;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
@@ -60,7 +62,8 @@ public final class ExportCommand implements Command {
         if (!PARTS.containsAll(parts())) {
             throw CliException.usage("--only is '" + only + "'; allowed are " + String.join(", ", PARTS));
         }
-        try (GokafkaClient client = connection.connect(invocation)) {
+        try (GokafkaClient client = connection.connect(invocation);
+                OutageWarnings _ = new OutageWarnings(invocation, client)) {
             LiveState live = LiveState.of(client);
             invocation
                     .out()
@@ -133,9 +136,20 @@ public final class ExportCommand implements Command {
                                 + " is left out, because 'gokafka queues create' has not made it a queue");
                     } else {
                         queues.add(new Manifest.Queue(NO_FILE, name, topics, settings));
+                        warnOfDefaults(live, name, settings, err);
                     }
                 });
         return queues;
+    }
+
+    /** A file cannot say that a queue lacks a setting which each new queue gets. */
+    private static void warnOfDefaults(LiveState live, String queue, Map<String, String> own, PrintStream err) {
+        new QueueSetup(live.client(), queue).settingsIfNew(own).forEach((name, value) -> {
+            if (!own.containsKey(name)) {
+                err.println(Texts.printable("warning: queue " + queue + " does not set " + name
+                        + ", but gets the value " + value + " where 'apply' creates the queue"));
+            }
+        });
     }
 
     private static List<Manifest.User> users(LiveState live) {
