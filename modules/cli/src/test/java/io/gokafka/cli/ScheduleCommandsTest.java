@@ -13,6 +13,8 @@ import io.gokafka.api.request.CancelSchedule.Outcome;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Isolation;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.ListSchedules.Schedule;
 import io.gokafka.api.request.Metadata;
@@ -157,6 +159,28 @@ class ScheduleCommandsTest {
             throw new RequestException(ErrorCode.TOPIC_DENIED, "denied");
         });
         assertRefused(1, "others may still wait", "schedules cancel later --all");
+    }
+
+    @Test
+    void selectionFailsWhileAnOpenTransactionHidesRecords() {
+        holds(List.of(new Schedule("a".getBytes(UTF_8), DUE, 0, 0, 1)));
+        cluster.answering(CancelSchedule.class, _ -> new CancelSchedule.Result(Outcome.CANCELLED));
+        cluster.answering(
+                ListOffsets.class,
+                request -> new ListOffsets.Result(
+                        request.partition() == 1 && request.isolation() == Isolation.READ_COMMITTED ? 2 : 5, -1));
+
+        assertRefused(1, "hides the newest records of later-1;", "schedules cancel later --all");
+        assertEquals(1, cluster.asked(CancelSchedule.class).size());
+
+        assertTrue(run("schedules list later").err().startsWith("warning: an open transaction hides"));
+
+        AtomicBoolean isOpen = new AtomicBoolean(true);
+        cluster.answering(
+                ListOffsets.class,
+                request -> new ListOffsets.Result(
+                        request.isolation() == Isolation.READ_COMMITTED && isOpen.getAndSet(false) ? 2 : 5, -1));
+        assertEquals(0, run("schedules cancel later --all").code());
     }
 
     @Test

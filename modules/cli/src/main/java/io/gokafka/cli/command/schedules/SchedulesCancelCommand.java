@@ -36,7 +36,8 @@ import java.util.stream.Stream;
                 terminal, the command then asks first, unless `--yes` is given.
 
                 The exit code is 0 only when each outcome is `cancelled` or `would_cancel`, or when the flags match no
-                record. JSON has these outcomes:
+                record. The flags also give the exit code 1 while an open transaction hides records. JSON has these
+                outcomes:
 
                 - `cancelled`: the record waited, and will not be delivered.
                 - `would_cancel`: the record waits, and `--dry-run` has left it.
@@ -71,7 +72,13 @@ public final class SchedulesCancelCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             if (selection.isPresent()) {
                 confirm(invocation, client, topic, selection.get());
+                Optional<String> hidden = HiddenRecords.cause(client, topic);
                 cancelSelected(invocation, client.schedules(), topic, selection.get());
+                if (hidden.isPresent()) {
+                    invocation.out().flush();
+                    throw CliException.failed("further records may match, because " + hidden.get()
+                            + ", and run the command again when that transaction has ended");
+                }
             } else {
                 output.each(
                         invocation.out(), keys, key -> show(invocation, cancelNamed(client.schedules(), topic, key)));

@@ -64,7 +64,7 @@ public final class SchedulesListCommand extends ClientCommand {
     private final KeyOptions keyOptions = new KeyOptions();
 
     @Override
-    public ExitCode run(Invocation invocation) {
+    public ExitCode run(Invocation invocation) throws InterruptedException {
         String topic = invocation.plain().next();
         invocation.plain().end();
         checkFlags(topic != null);
@@ -99,12 +99,14 @@ public final class SchedulesListCommand extends ClientCommand {
         }
     }
 
-    private ExitCode listRecords(Invocation invocation, String topic) {
+    private ExitCode listRecords(Invocation invocation, String topic) throws InterruptedException {
         Optional<byte[]> wanted = Optional.ofNullable(key).map(keyOptions::bytes);
         SchedulePage.Position start =
                 new SchedulePage.Position(from == null ? 0 : Values.dueTime("--from", from), 0, 0);
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
+            HiddenRecords.cause(client, topic)
+                    .ifPresent(cause -> invocation.err().println("warning: " + cause));
             Schedules schedules = client.schedules();
             SchedulePage page = wanted.isPresent()
                     ? schedules
