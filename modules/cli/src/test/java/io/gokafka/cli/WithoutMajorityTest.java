@@ -53,6 +53,14 @@ final class WithoutMajorityTest {
     }
 
     @Test
+    void anExportSaysThatItMayBeOld() {
+        Shell.Result result = new Shell(cluster).run("export", "--only", "topics");
+
+        assertEquals(0, result.code());
+        assertTrue(result.err().contains("may be old"), result.err());
+    }
+
+    @Test
     void aTimeoutIsExplainedOnlyWhenTheMajorityIsMissing() {
         String[] create = {"topics", "create", "u", "--timeout", "1s"};
         assertFalse(new Shell(cluster).run(create).err().contains("storage recover"));
