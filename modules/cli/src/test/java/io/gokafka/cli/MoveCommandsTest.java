@@ -126,6 +126,11 @@ class MoveCommandsTest {
 
         assertTrue(run(0, "topics list").out().contains("1 (rises to 3 as brokers join)"));
         assertTrue(run(0, "topics describe orders").out().contains("factor:  1 (rises to 3 as brokers join)"));
+        Shell.Result check = new Shell(cluster)
+                .input("topics: {orders: {replication-factor: 3}}")
+                .run("apply", "-", "--check");
+        assertTrue(check.err().contains("fewer than 3 replicas"), check.err());
+        assertTrue(check.out().contains("except for what the warnings name"), check.out());
     }
 
     @Test

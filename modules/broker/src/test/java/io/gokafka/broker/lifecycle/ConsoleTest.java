@@ -127,6 +127,16 @@ final class ConsoleTest {
     }
 
     @Test
+    void topicTellsTheReplicasThatExist() {
+        cluster.ask(new CreateTopic("single", 1, 0, Map.of(), false));
+
+        JsonObject topic = cluster.json("GET topics/single", "");
+
+        assertEquals(3, topic.get("replicationFactor").getAsInt());
+        assertEquals(1, topic.get("replicas").getAsInt());
+    }
+
+    @Test
     void partitionWithoutALeaderHidesOnlyItsOwnRecords(@TempDir Path folder) {
         try (ConsoleBrokers two = new ConsoleBrokers(folder, 2)) {
             List<List<BrokerId>> replicas = List.of(List.of(new BrokerId("node0")), List.of(new BrokerId("node1")));

@@ -113,6 +113,12 @@ record TopicPlanner(PlanContext context) {
                             + now.replicationFactor() + "; write that number, or run 'gokafka topics alter "
                             + now.name() + " --replication-factor " + factor + " --wait'. " + FIRST_USE);
                 });
+        if (wanted.replicationFactor().isPresent()
+                && now.partitions().stream().anyMatch(each -> each.replicas().size() < now.replicationFactor())) {
+            context.remarks()
+                    .remains(wanted.place() + ": topic " + now.name() + " has partitions with fewer than "
+                            + now.replicationFactor() + " replicas; see 'gokafka topics describe " + now.name() + "'");
+        }
     }
 
     private List<Change> changes(Manifest.Topic topic, Map<String, String> own) {

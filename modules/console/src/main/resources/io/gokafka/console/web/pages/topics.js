@@ -78,7 +78,7 @@ const Target = ({ scheduleTarget: name }) => name && html` · delivers to <a hre
 
 /** Offsets are not records: a transaction's marker takes one, and compaction leaves gaps. */
 const summary = topic => [
-  plural(topic.partitions, 'partition'), plural(topic.replicationFactor, 'replica'),
+  plural(topic.partitions, 'partition'), (topic.replicas < topic.replicationFactor ? `${topic.replicas} of ` : '') + plural(topic.replicationFactor, 'replica'),
   ...(topic.partial ? ['size unknown'] : [plural(topic.records, 'offset'), bytes(topic.bytes) + (topic.tiered ? ' on disk' : '')]),
   `${byteRate(topic.rates.bytesIn)} in`, `${byteRate(topic.rates.bytesOut)} out`,
 ].map(fact => fact.replace(/ (?=[kMGTP]?B)/, '\u00a0')).join(' · ');

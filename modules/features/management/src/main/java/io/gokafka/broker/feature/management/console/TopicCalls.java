@@ -41,12 +41,14 @@ final class TopicCalls {
     /**
      * {@code bytes} are those on the disk of one replica, and {@code lag} is that of the slowest group. {@code lowestFactor} is 0 unless partitions differ.
      * {@code partial} says that the sums lack a partition, and {@code partialGroups} that groups may be missing.
+     * {@code replicas} are the fewest that a partition has; a small cluster has fewer than the default {@code replicationFactor}.
      */
     private record Row(
             String name,
             int partitions,
             int replicationFactor,
             int lowestFactor,
+            int replicas,
             long withoutLeader,
             long underReplicated,
             long records,
@@ -124,6 +126,10 @@ final class TopicCalls {
                 topic.partitionCount(),
                 topic.replicationFactor(),
                 topic.lowestFactor(),
+                topic.placements().stream()
+                        .mapToInt(each -> each.replicas().size())
+                        .min()
+                        .orElse(0),
                 figures.sum(each -> each.state().leader().isEmpty() ? 1 : 0),
                 figures.sum(each -> each.isUnderReplicated() ? 1 : 0),
                 figures.sum(each -> Math.max(0, each.end() - each.start())),
