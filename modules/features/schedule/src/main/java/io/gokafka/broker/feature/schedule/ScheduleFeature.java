@@ -21,6 +21,7 @@ import io.gokafka.broker.feature.schedule.index.IndexBudget;
 import io.gokafka.broker.feature.schedule.topic.ScheduleRights;
 import io.gokafka.broker.feature.schedule.topic.Targets;
 import io.gokafka.broker.limit.StateLimit;
+import io.gokafka.broker.partition.AppendGate;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.thread.Worker;
@@ -106,6 +107,7 @@ public final class ScheduleFeature implements BrokerFeature {
                         context.kernel(),
                         DynamicSettings.topicDefaults(BrokerConfig.from(settings)),
                         context.appendChecks(),
+                        context.find(AppendGate.class).orElse(AppendGate.OPEN),
                         settings.get(DELIVERY)),
                 new IndexBudget(
                         maxWaiting > 0 ? maxWaiting : heap.partOfHeap(6) / IndexBudget.RECORD_BYTES,

@@ -4,6 +4,7 @@ import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.AppendCheck;
+import io.gokafka.broker.partition.AppendGate;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.text.Printable;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * @param defaults the topic settings of this broker's configuration file
  * @param delivers the broker's setting {@code schedule-delivery}
  */
-public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks, boolean delivers) {
+public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks, AppendGate gate, boolean delivers) {
     /** The target in a schedule topic's settings; empty while no ordinary topic has that name. */
     public Optional<Target> find(ClusterImage image, Map<String, String> configs) {
         return ordinaryTarget(image, configs)
@@ -49,6 +50,10 @@ public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks, b
         if (image.copies().isReadOnly(target.get().id())) {
             return Optional.of(
                     "the target '" + name + "' is a read-only copy: promote the target, or wait for its restore");
+        }
+        if (gate.checkOf(name).isPresent()) { // each attempt would leave an aborted transaction in the schedule topic
+            return Optional.of("the target '" + name
+                    + "' takes no new records: make room in its prefix, or raise max-bytes by 'gokafka limits set'");
         }
         return lackingRight(schedules, name);
     }
