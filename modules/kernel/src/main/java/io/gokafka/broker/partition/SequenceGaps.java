@@ -32,8 +32,11 @@ final class SequenceGaps {
     static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** No client sends a batch again as it is after one of these errors. */
-    private static final Set<ErrorCode> INVALID =
-            Set.of(ErrorCode.RECORD_TOO_LARGE, ErrorCode.INVALID_RECORD, ErrorCode.INVALID_TIMESTAMP);
+    private static final Set<ErrorCode> INVALID = Set.of(
+            ErrorCode.RECORD_TOO_LARGE,
+            ErrorCode.INVALID_RECORD,
+            ErrorCode.INVALID_TIMESTAMP,
+            ErrorCode.STATE_LIMIT_REACHED);
 
     private static final System.Logger LOG = System.getLogger(SequenceGaps.class.getName());
 
