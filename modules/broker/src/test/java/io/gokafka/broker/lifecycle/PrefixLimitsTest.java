@@ -32,6 +32,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
+import io.gokafka.broker.compaction.CompactionRate;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
@@ -158,6 +159,11 @@ final class PrefixLimitsTest extends ScheduleFixture {
 
         ask(new DeleteRecords(orders, 0, 1, TIMEOUT));
         Await.until("the prefix has room", () -> !described().isFull());
+        // No client repeats the refused batch, so the batch behind it must not be told to wait.
+        assertRefused(
+                ErrorCode.OUT_OF_ORDER_SEQUENCE,
+                "1 must follow",
+                () -> ask(write(orders, TestBatches.by(producer, 2, "c"))));
         assertEquals(1, ask(write(orders, TestBatches.by(producer, 1, "b"))).baseOffset());
     }
 
@@ -175,12 +181,29 @@ final class PrefixLimitsTest extends ScheduleFixture {
     }
 
     @Test
+    void compactionOpensAFullPrefixWithoutNewRecords() {
+        ask(new CreateTopic(orders, 1, 1, Map.of("cleanup.policy", "compact"), false));
+        for (int i = 0; i < 3; i++) {
+            ask(write(orders, RecordBatchBuilder.single(0, bytes("k"), new byte[3_000], List.of())));
+        }
+        limit(prefix, MAX_BYTES, 5_000);
+        Await.until("the prefix is full", () -> described().isFull());
+
+        Await.until("the prefix has room", () -> {
+            partition(orders).maintain();
+            var _ = partition(orders).compact(1 << 20, CompactionRate.of(Long.MAX_VALUE), () -> false);
+            return !described().isFull();
+        });
+    }
+
+    @Test
     void aScheduledRecordWaitsForRoomInItsTarget() {
         createBoth("schedule.paused=true");
         send(at(PAST, "a", "kept"));
         limit(target, MAX_BYTES, 0);
         resume();
         Await.until("the delivery is refused", () -> list().problem().contains("max-bytes"));
+        assertEquals(1, partition(later).reader().highWatermark(), "a waiting delivery writes nothing");
 
         limit(target, MAX_BYTES, 1 << 20);
         assertDelivered("kept");

@@ -15,6 +15,9 @@ public final class CompactionPolicy {
     /** The longest time between two urgent marks. */
     private static final long URGENT_PAUSE_MILLIS = Duration.ofHours(1).toMillis();
 
+    /** Each mark makes all replicas read the whole log, so a trickle of tombstones must not cause one mark each. */
+    private static final long FULL_PAUSE_MILLIS = Duration.ofMinutes(1).toMillis();
+
     private CompactionPolicy() {}
 
     /**
@@ -68,6 +71,18 @@ public final class CompactionPolicy {
     public static Optional<CompactionMark> urgent(
             View log, CompactionHistory history, Compaction config, Duration producersKept, long now) {
         long pause = Math.min(URGENT_PAUSE_MILLIS, Math.max(config.tombstoneMillis(), producersKept.toMillis()));
+        return wholeLog(pause, log, history, config, producersKept, now);
+    }
+
+    /** The next mark of a topic that is too full for new records, which would close the active segment. Empty when nothing is new, or the last mark is too recent. */
+    public static Optional<CompactionMark> whileFull(
+            View log, CompactionHistory history, Compaction config, Duration producersKept, long now) {
+        return wholeLog(FULL_PAUSE_MILLIS, log, history, config, producersKept, now)
+                .filter(mark -> mark.upTo() > history.mark().upTo());
+    }
+
+    private static Optional<CompactionMark> wholeLog(
+            long pause, View log, CompactionHistory history, Compaction config, Duration producersKept, long now) {
         long last = history.mark().time();
         if (last > now - pause && last < now + pause) { // a mark far in the future comes from a wrong clock
             return Optional.empty();

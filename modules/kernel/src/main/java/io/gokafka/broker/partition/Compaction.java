@@ -72,15 +72,15 @@ final class Compaction {
 
     /**
      * On the leader, proposes the next compaction mark when one is due. The leader first compacts up to the last mark, unless the partition is short
-     * of room for aborted transactions.
+     * of room for aborted transactions, or the {@link AppendGate} has closed the topic.
      */
-    void decide(TopicConfig config) {
+    void decide(String topic, TopicConfig config) {
         if (!config.cleanup().compacts() || !canCompact || !replica.isLeaderReady() || !underway.isDone()) {
             return;
         }
         CompactionHistory history = tracker.compactionHistory();
         if (replica.role() instanceof Role.Leader leader) {
-            next(history, config).map(this::stamped).ifPresent(mark -> {
+            next(topic, history, config).map(this::stamped).ifPresent(mark -> {
                 LOG.log(Level.INFO, "{0}: to be compacted up to offset {1}", replica.id(), mark.upTo());
                 underway = replica.propose(mark.toBatch(), leader.term()).committed();
             });
@@ -96,12 +96,19 @@ final class Compaction {
                 services.clock().millis());
     }
 
-    private Optional<CompactionMark> next(CompactionHistory history, TopicConfig config) {
+    private Optional<CompactionMark> next(String topic, CompactionHistory history, TopicConfig config) {
         long marked = history.mark().upTo();
         Duration producersKept = services.producerExpiration().get();
         long now = services.clock().reachedMillis();
         if (now == BrokerClock.UNKNOWN) {
             return Optional.empty();
+        }
+        Optional<CompactionMark> makingRoom = services.gate()
+                .checkOf(topic)
+                .flatMap(_ -> CompactionPolicy.whileFull(
+                        view(marked), history, config.effectiveCompaction(now), producersKept, now));
+        if (makingRoom.isPresent()) {
+            return makingRoom;
         }
         Optional<CompactionMark> usual = lastIndexBelow(marked) > compacted()
                 ? Optional.empty()

@@ -248,7 +248,7 @@ public final class Partition implements HostedPartition, TopicLog {
             deletion.enforce(topic, due);
         }
         if (tracker.tier().isEmpty()) { // a topic that was tiered may be compacted before its objects are unlisted
-            compaction.decide(topic);
+            compaction.decide(name.topic(), topic);
         }
         compaction.shedAborted(() -> config.effectiveLog());
         trim.run();

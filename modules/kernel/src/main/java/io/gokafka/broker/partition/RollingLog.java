@@ -1,5 +1,6 @@
 package io.gokafka.broker.partition;
 
+import io.gokafka.api.record.CompactionMark;
 import io.gokafka.api.record.ControlBatch;
 import io.gokafka.api.record.LogStart;
 import io.gokafka.api.record.RecordBatch;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A log that rolls its active segment when records of that segment may leave the disk for tiered storage, or are all deleted. A storage frees only closed segments. An
+ * A log that rolls its active segment when records of that segment may leave the disk for tiered storage, or are all deleted or to be compacted. A storage frees only closed segments. An
  * idle partition and a full disk get no further record that would close the segment.
  *
  * <p>Threading: as the log's.
@@ -78,7 +79,7 @@ final class RollingLog extends ForwardingPartitionLog {
         }
     }
 
-    /** For a batch that moves a start offset: whether the active segment is worth closing. */
+    /** For a batch that moves a start offset or the compaction mark: whether the active segment is worth closing. */
     private static Optional<Predicate<LogSegment>> freedBy(RecordBatch batch) {
         if (!batch.isControl() || batch.takesOffsets()) {
             return Optional.empty();
@@ -89,6 +90,8 @@ final class RollingLog extends ForwardingPartitionLog {
             return Optional.of(active -> move.offset() > active.baseOffset() || move.offset() == active.nextOffset());
         }
         return LogStart.of(batch)
-                .map(start -> active -> start.offset() > active.baseOffset() && start.offset() == active.nextOffset());
+                .map(LogStart::offset)
+                .or(() -> CompactionMark.of(batch).map(CompactionMark::upTo))
+                .map(end -> active -> end > active.baseOffset() && end == active.nextOffset());
     }
 }

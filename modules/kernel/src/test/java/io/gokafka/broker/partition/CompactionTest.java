@@ -243,15 +243,26 @@ final class CompactionTest {
         for (int i = 0; i < 7; i++) {
             world.group().receive(keyed(TIME, "k=" + i + LARGE));
         }
+        world.group().receive(keyed(TIME, "other=7" + LARGE));
         world.group().receive(new CompactionMark(7, 0, 0, TIME).toBatch());
         world.group().commit();
         compact();
-        assertEquals(List.of("5:k=5", "6:k=6"), records());
-        world.group().receive(keyed(TIME, "other=7" + LARGE));
+        assertEquals(List.of("5:k=5", "6:k=6", "7:other=7"), records());
         world.group().receive(keyed(TIME, "other=8" + LARGE));
         world.group().commit();
         compact();
         assertEquals(List.of("6:k=6", "7:other=7", "8:other=8"), records());
+    }
+
+    @Test
+    void aMarkAtTheEndOfTheLogClosesAFollowersSegment() {
+        world.group().follow(Optional.of(PartitionWorld.OTHER));
+        world.group().receive(keyed(TIME, "k=0"));
+        world.group().receive(keyed(TIME, "k=1"));
+        world.group().receive(new CompactionMark(2, 0, 0, TIME).toBatch());
+        world.group().commit();
+        compact();
+        assertEquals(List.of("1:k=1"), records());
     }
 
     @Test
