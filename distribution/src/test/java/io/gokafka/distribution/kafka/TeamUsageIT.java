@@ -125,11 +125,14 @@ class TeamUsageIT {
                 Kafka.PATIENCE,
                 () -> run("queues", "create", prefix + "q").exit() == 0);
 
-        Image.Result export = succeed("export");
-        assertTrue(
-                export.out().contains("queues:") && export.out().contains("# The users are left out"),
-                export::toString);
-        assertTrue(export.err().contains("the quotas are left out"), export::toString);
+        Image.Result whole = run("export");
+        assertEquals(1, whole.exit(), whole::toString);
+        assertEquals("", whole.out());
+        Image.Result export = succeed(whole.err()
+                .substring(whole.err().indexOf("export --only"))
+                .strip()
+                .split(" "));
+        assertTrue(export.out().contains("queues:"), export::toString);
         succeed(
                 "apply",
                 Files.writeString(cluster.directory.resolve(user + ".yaml"), export.out())

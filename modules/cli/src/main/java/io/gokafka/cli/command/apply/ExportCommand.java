@@ -65,22 +65,28 @@ public final class ExportCommand implements Command {
         try (GokafkaClient client = connection.connect(invocation);
                 OutageWarnings _ = new OutageWarnings(invocation, client)) {
             LiveState live = LiveState.of(client);
-            invocation
-                    .out()
-                    .text(ManifestWriter.write(new Manifest(
-                            Optional.empty(),
-                            part("topics", () -> topics(live, invocation.err())),
-                            part("queues", () -> queues(live, invocation.err())),
-                            part("users", () -> users(live)),
-                            part("quotas", () -> quotas(client)),
-                            part("limits", () -> limits(client)))));
-        }
-        for (String part : deniedParts) {
-            String gap = part + " are left out, because the exporting user may not read them";
-            invocation.out().line("# The " + gap + ".");
-            invocation.err().println("warning: the " + gap);
+            Manifest manifest = new Manifest(
+                    Optional.empty(),
+                    part("topics", () -> topics(live, invocation.err())),
+                    part("queues", () -> queues(live, invocation.err())),
+                    part("users", () -> users(live)),
+                    part("quotas", () -> quotas(client)),
+                    part("limits", () -> limits(client)));
+            requireAllParts();
+            invocation.out().text(ManifestWriter.write(manifest));
         }
         return ExitCode.OK;
+    }
+
+    /** A script must not take a part of the cluster for the whole cluster. */
+    private void requireAllParts() {
+        if (!deniedParts.isEmpty()) {
+            List<String> allowed =
+                    PARTS.stream().filter(part -> !deniedParts.contains(part)).toList();
+            throw CliException.failed("the " + String.join(" and ", deniedParts)
+                    + " cannot be exported without rights on the cluster. For the other parts, run: gokafka export --only "
+                    + String.join(",", allowed));
+        }
     }
 
     private List<String> parts() {
@@ -91,7 +97,7 @@ public final class ExportCommand implements Command {
         try {
             return parts().contains(name) ? reader.get() : List.of();
         } catch (RequestException e) {
-            if (only == null && e.code() == ErrorCode.CLUSTER_DENIED) { // a team exports what belongs to the team
+            if (only == null && e.code() == ErrorCode.CLUSTER_DENIED) {
                 deniedParts.add(name);
                 return List.of();
             }
