@@ -190,7 +190,7 @@ public record ClusterCaller(Kernel kernel) {
                                 BrokerId target = destination(request, local, client);
                                 return target.equals(kernel.self())
                                         ? await(local.submit(request, client), LOCAL_WAIT)
-                                        : kernel.peers().ask(target, request, COMMIT);
+                                        : askWhileReachable(target, request, COMMIT);
                             }));
                 } catch (RequestException e) {
                     return CompletableFuture.failedFuture(e);

@@ -48,10 +48,10 @@ export function DeadLetters({ name }) {
               ['Job', letter => (letter.done
                 ? html`${visible(letter.origin)} <${Badge} kind="plain">redriven<//>`
                 : html`<${Check} label=${visible(letter.origin)} checked=${isChosen(letter)} onChange=${() => toggle(letter)} />`)],
-              ['Reason', letter => visible(letter.reason)],
+              ['Reason', letter => visible(letter.reason), 'wide'],
               ['Deliveries', letter => count(letter.deliveries), 'right'],
               ['Value', letter => preview(letter.record), 'wide'],
-              ['Letter', ({ record }) => html`<a href=${recordLink(page.topic, record.partition, record.offset)}>${time(record.timestamp)}</a>`],
+              ['Letter', ({ record }) => html`<a href=${recordLink(page.topic, record.partition, record.offset)}>${time(record.timestamp)}</a>`, 'wide'],
             ]} />
             <p class="quiet">To send all new letters back: <code>${command(session, 'queues', {}, name).replace(' queues ', ' queues redrive ')}</code></p>`}
         <div class="row">

@@ -66,7 +66,7 @@ export function Topic({ name, tab: chosen }) {
     ['Settings', html`<${Settings} at=${at} />`],
   ].map(([title, content]) => [title.toLowerCase(), { title, content }]));
   return html`
-    <${Title} text="Topic ${name}">${state.data && html`<${Write} topic=${name} /><${Empty} at=${at} name=${name} /><${Delete} at=${at} name=${name} />`}<//>
+    <${Title} text="Topic ${name}">${state.data && html`<${Write} topic=${name} />${!state.data.scheduleTarget && html`<${Empty} at=${at} name=${name} />`}<${Delete} at=${at} name=${name} />`}<//>
     <${Loaded} state=${state}>${topic => html`
       <p class="quiet">${summary(topic)}${Target(topic)} ${Health(topic)}</p>
       <${Links} label="Topic" current="#/${at}/${tab}" links=${[...tabs(topic)].map(([key, { title }]) => [title, `#/${at}/${key}`])} />

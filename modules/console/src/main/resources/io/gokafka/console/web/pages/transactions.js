@@ -19,7 +19,7 @@ export const Transactions = () => html`
     ['Transactional id', row => html`<a href=${path`#/transactions/${row.id}`}>${visible(row.id)}</a>`],
     ['Last transaction', State],
     ['Open for', age, 'right'],
-    ['Producer id', row => row.producerId, 'right'],
+    ['Producer id', row => row.producerId, 'right wide'],
     ['Coordinator', row => row.coordinator],
   ]} />`;
 
