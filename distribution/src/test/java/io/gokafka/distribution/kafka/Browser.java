@@ -3,11 +3,15 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs the scenarios of {@code console.js} in Chromium. */
 final class Browser {
+    /** In an outage, each page may wait for seconds. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(6);
+
     private Browser() {}
 
     /** Goes on only where the browser is installed. */
@@ -28,7 +32,8 @@ final class Browser {
                         System.getProperty("console.looks", "4"),
                         "SCREENSHOTS",
                         System.getProperty("gokafka.screenshots", "")),
-                Stream.concat(Stream.of("node", script), Stream.of(args)).toList());
+                Stream.concat(Stream.of("node", script), Stream.of(args)).toList(),
+                TIMEOUT);
         assertEquals(0, result.exit(), result.output());
     }
 }

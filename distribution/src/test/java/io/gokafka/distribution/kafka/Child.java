@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /** A client program that runs as a process of its own. */
@@ -15,12 +15,18 @@ final class Child {
     /** What it left behind; the output has both streams. */
     record Result(int exit, String output) {}
 
-    private static final long PATIENCE_SECONDS = 180;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private Child() {}
 
     /** Runs a program to its end, with a text as its input. */
     static Result run(String input, Map<String, String> environment, List<String> command)
+            throws IOException, InterruptedException {
+        return run(input, environment, command, TIMEOUT);
+    }
+
+    /** The same for a program that may take longer. */
+    static Result run(String input, Map<String, String> environment, List<String> command, Duration timeout)
             throws IOException, InterruptedException {
         Path in = Files.createTempFile("gokafka-it", ".in");
         Path out = Files.createTempFile("gokafka-it", ".out");
@@ -32,7 +38,7 @@ final class Child {
                     .redirectOutput(out.toFile());
             builder.environment().putAll(environment);
             Process process = builder.start();
-            boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            boolean ended = process.waitFor(timeout);
             if (!ended) {
                 process.destroyForcibly().waitFor();
             }

@@ -103,11 +103,12 @@ const PAGES = Object.entries({
   settings: /retention/,
   'settings/node3': /retention/,
   quotas: /loader/,
+  usage: /admin.*lon\*/s,
   access: /zoe.*zoe/s,
 });
 
 /** That cluster has something of each kind. */
-const FALSE_CLAIM = /There is no (?!answer|leader)|No (group|subject|record|user) |has committed no|has not used|keeps no partition|does not exist/;
+const FALSE_CLAIM = /There is no (?!answer|leader)|No (group|subject|record|user|prefix) |has committed no|has not used|keeps no partition|does not exist/;
 
 /** Opens a page anew, and returns its text when no part is loading. */
 async function visit(where) {
@@ -174,6 +175,7 @@ const scenarios = {
     await use('button', 'Write again');
     await type('Value', '-43');
     await use('button', 'Write');
+    await see('Wrote offset 5');
     await use('button', 'Offset 5 of partition 0');
     await see(/^-43$/);
     assert.doesNotMatch(await page.innerText('main'), /Value, 3 B/);
