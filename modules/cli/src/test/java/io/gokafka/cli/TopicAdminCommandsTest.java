@@ -188,10 +188,10 @@ class TopicAdminCommandsTest {
 
         assertEquals(0, result.code(), result.err());
         assertTrue(result.out().contains("node1"), result.out());
-        assertEquals(
-                "warning: moves are not shown, because the cluster's metadata has no leader\n"
-                        + "warning: the broker at 127.0.0.1:9092 knows no leader of the cluster's metadata, so its answers may be old\n",
-                result.err());
+        assertEquals("""
+                warning: moves are not shown, because the cluster's metadata has no leader
+                warning: the broker at 127.0.0.1:9092 knows no leader of the cluster's metadata, so its answers may be old
+                """, result.err());
     }
 
     @Test

@@ -44,18 +44,18 @@ public final class RecordDecoder {
     /** What a record's key is. */
     public Decoding key(Record record) {
         return keys.map(format -> decode(format, record.key(), FramedBytes.ofKey(record)))
-                .orElse(Decoding.PLAIN);
+                .orElse(new Decoding.Plain());
     }
 
     /** What a record's value is. */
     public Decoding value(Record record) {
         return values.map(format -> decode(format, record.value(), FramedBytes.ofValue(record)))
-                .orElse(Decoding.PLAIN);
+                .orElse(new Decoding.Plain());
     }
 
     private Decoding decode(DataFormat format, byte @Nullable [] bytes, Optional<FramedBytes> framed) {
         if (bytes == null) {
-            return Decoding.PLAIN;
+            return new Decoding.Plain();
         }
         if (!format.usesSchemas()) {
             try {
@@ -64,7 +64,7 @@ public final class RecordDecoder {
                 return new Decoding.Misfit(String.valueOf(e.getMessage()));
             }
         }
-        Decoding decoding = framed.map(this::bySchema).orElse(Decoding.PLAIN);
+        Decoding decoding = framed.map(this::bySchema).orElse(new Decoding.Plain());
         return format == DataFormat.AUTO && decoding.text().isEmpty()
                 ? DataFormat.guess(bytes).<Decoding>map(Decoding.Scalar::new).orElse(decoding)
                 : decoding;

@@ -6,8 +6,6 @@ import java.util.Optional;
 
 /** What became of a key or a value that was to be decoded. */
 public sealed interface Decoding {
-    /** The only {@link Plain} that is needed. */
-    Decoding PLAIN = new Plain();
 
     /** The bytes have no schema id, or are null. */
     record Plain() implements Decoding {}

@@ -21,7 +21,7 @@ public final class RecordJson {
 
     /** Decodes nothing. */
     public RecordJson() {
-        this(_ -> Decoding.PLAIN, _ -> Decoding.PLAIN);
+        this(_ -> new Decoding.Plain(), _ -> new Decoding.Plain());
     }
 
     /** Writes what the decoders can decode as JSON values, each with the id of its schema or the name of its format. */

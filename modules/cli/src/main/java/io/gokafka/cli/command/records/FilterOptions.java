@@ -85,9 +85,9 @@ final class FilterOptions {
                     "with --search or --filter the group would pass records that are not printed; leave out --group");
         }
         return record -> wanted.test(
-                () -> text(record.key(), decoder.map(each -> each.key(record)).orElse(Decoding.PLAIN), err),
+                () -> text(record.key(), decoder.map(each -> each.key(record)).orElse(new Decoding.Plain()), err),
                 () -> text(
-                        record.value(), decoder.map(each -> each.value(record)).orElse(Decoding.PLAIN), err),
+                        record.value(), decoder.map(each -> each.value(record)).orElse(new Decoding.Plain()), err),
                 record.headers());
     }
 
