@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * Divides a limit among {@link Teams}. A team may grow while the team holds at most 15 times what stays free. So the largest team is refused first,
  * and a lone team gets 15/16 of the limit. Switches divide their buffers by this rule, as "dynamic thresholds".
  *
- * <p>A decision depends only on the ACLs and on what is held now. So a restart or a new leader changes no decision. A cluster without ACLs has one
+ * <p>A decision depends only on the ACLs and on what is held now. So the shares outlast a restart and a new leader. A cluster without ACLs has one
  * team, which gets the whole limit.
  *
  * <p>Threading: safe for use by several threads; nothing waits. A check reserves nothing.
