@@ -101,7 +101,8 @@ public final class FairShare {
         boolean fits = admits(limit - kept, used, held, added)
                 || (isElastic && held < largest && admits(limit / GUARANTEED_PART - kept, used - largest, held, added));
         if (!fits) {
-            return Optional.of(new Shortage(Shortage.Cause.SHARE, limit, used, held));
+            return Optional.of(
+                    new Shortage(added > limit ? Shortage.Cause.SIZE : Shortage.Cause.SHARE, limit, used, held));
         }
         return isShort && held + added > Math.ceilDiv(limit, SHORT_HEAP_PART)
                 ? Optional.of(new Shortage(Shortage.Cause.HEAP, limit, used, held))

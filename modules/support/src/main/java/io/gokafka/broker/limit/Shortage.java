@@ -11,6 +11,8 @@ public record Shortage(Cause cause, long limit, long used, long held) {
     public enum Cause {
         /** The cluster has one team, or the request alone is above the limit. */
         LIMIT,
+        /** The request is larger than the whole limit. */
+        SIZE,
         /** The team has its share of the limit. */
         SHARE,
         /** All kinds of state together take too much of the heap. */
@@ -23,6 +25,7 @@ public record Shortage(Cause cause, long limit, long used, long held) {
         String own = use + ", and this team holds " + held;
         return switch (cause) {
             case LIMIT -> use;
+            case SIZE -> own;
             case SHARE -> own + ". The last part of a limit is kept for teams that hold less";
             case HEAP ->
                 own + ". All state of clients together takes half of the heap (GOKAFKA_HEAP), so a team gets only"
