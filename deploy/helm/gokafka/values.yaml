@@ -26,7 +26,7 @@ apply:
   passwordsSecretName: ""
 
 storage:
-  # To change the size later, see "Full volumes" in docs/operations/kubernetes.md.
+  # To change the size later, see "Full volumes" in docs/incidents/kubernetes.md.
   size: 10Gi
   # Default: the cluster's default class.
   className: ""

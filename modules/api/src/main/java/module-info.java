@@ -9,6 +9,7 @@
  *   <li>{@code consensus}: groups of replicas that agree on one log;
  *   <li>{@code transport}: a network protocol, at both ends of a connection;
  *   <li>{@code source}: the clusters that links copy from;
+ *   <li>{@code objects}: object stores, for backups and tiered storage;
  *   <li>{@code schema}: schema formats.
  * </ul>
  *

@@ -69,8 +69,8 @@ final class AddATeamIT {
 
     private void followGuide(TestCluster cluster, Path login) throws Exception {
         String file = file(Files.readString(Path.of("../docs", PAGE)).split("```(yaml)?", -1)[1]);
-        GuideCommands guide =
-                new GuideCommands(PAGE, cluster, Map.of("shop.yaml", file, "shop.properties", login.toString()));
+        GuideCommands guide = new GuideCommands(
+                List.of(PAGE), cluster, Map.of("shop.yaml", file, "shop.properties", login.toString()));
         guide.run("apply", "apply", "topics create", "queues create");
         String limits = guide.attempt("limits list").out();
         assertTrue(limits.contains(" of 100") && limits.contains("1 of 20"), limits);

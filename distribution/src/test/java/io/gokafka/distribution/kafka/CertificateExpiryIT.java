@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ten years with the certificates of {@code secure init}, by the steps of {@code docs/operations/security.md}. A preloaded library shifts
+ * Ten years with the certificates of {@code secure init}, by the steps of {@code docs/operations/certificates.md}. A preloaded library shifts
  * the wall clock of the brokers, the commands and kcat. The cluster has two brokers, so each write needs TLS between them.
  */
 @NullMarked

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Executes the commands of {@code docs/guides/moving-from-kafka.md}, while an application follows from cluster to cluster. */
+/**
+ * Executes the commands of {@code docs/guides/moving-from-kafka.md} and {@code docs/operations/standby.md}, while an
+ * application follows from cluster to cluster.
+ */
 @Tag("long")
 final class FailoverGuideIT {
     private static final String REMINDERS = "reminders";
@@ -34,7 +37,7 @@ final class FailoverGuideIT {
             try (ApacheKafka apache = ApacheKafka.start(ApacheKafka.Version.NEWEST, folder.resolve("kafka"), 1);
                     RegistryCluster registry = RegistryCluster.start(folder.resolve("registry"), 1)) {
                 guide = new GuideCommands(
-                        "guides/moving-from-kafka.md",
+                        List.of("guides/moving-from-kafka.md", "operations/standby.md"),
                         primary.brokers(),
                         Map.of(
                                 "kafka1:9092", apache.clients().bootstrap(),

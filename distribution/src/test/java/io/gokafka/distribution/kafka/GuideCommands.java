@@ -9,12 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The commands of a page of the manual. A test must run all of them, in the page's order. */
+/** The commands of pages of the manual. A test must run all of them, in the pages' order. */
 final class GuideCommands {
     private final Deque<String> left;
     private final TestCluster cluster;
@@ -24,8 +25,12 @@ final class GuideCommands {
      * @param cluster gets the commands that name no broker
      * @param words replaces the page's addresses and files
      */
-    GuideCommands(String page, TestCluster cluster, Map<String, String> words) throws IOException {
-        this.left = new ArrayDeque<>(Files.readAllLines(Path.of("../docs", page)).stream()
+    GuideCommands(List<String> pages, TestCluster cluster, Map<String, String> words) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String page : pages) {
+            lines.addAll(Files.readAllLines(Path.of("../docs", page)));
+        }
+        this.left = new ArrayDeque<>(lines.stream()
                 .filter(line -> line.matches(" {4,}gokafka .*"))
                 .map(line -> line.strip().substring("gokafka ".length()))
                 .toList());

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Which package may use which; {@code CONTRIBUTING.md} describes the layers. The test reads the sources, so it also sees the modules that are built
+ * Which package may use which; {@code docs/development/extending.md} describes the layers. The test reads the sources, so it also sees the modules that are built
  * after this one. A class cannot use a class of another package without an import or a qualified name on the way there.
  */
 final class LayersTest {

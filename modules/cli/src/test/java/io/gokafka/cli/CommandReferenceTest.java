@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CommandReferenceTest {
     private static final Path PAGE = Path.of("../../docs/reference/cli.md");
     private static final String MARKER =
-            "<!-- The rest is generated from the commands' classes. See \"Add a command\" in CONTRIBUTING.md. -->\n";
+            "<!-- The rest is generated from the commands' classes. See \"Add a command\" in docs/development/extending.md. -->\n";
     private static final String FLAG = "--[a-z][a-z0-9-]*";
 
     /** What a flag's plain description has of code: quoted text, flags, and words that Markdown would change. */

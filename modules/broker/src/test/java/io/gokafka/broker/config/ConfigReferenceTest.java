@@ -54,6 +54,16 @@ class ConfigReferenceTest {
         `GOKAFKA_DEBUG`, and those that Kubernetes sets for a service.
         A transport's keys exist only while `transports` selects the plugin. The keys of an installed storage or consensus that is not in use cause only a warning.
 
+        ## The usual settings
+
+        Most clusters set only these keys:
+
+        - **The broker:** `id`, `data-dir`, `join-addr` and `broker-rack`. See [Run a cluster](../operations/cluster.md).
+        - **Its ports:** `grpc-addr`, `kafka-addr`, `raft-addr`, `http-addr` and `registry-addr`. See [Listeners and addresses](../operations/networking.md).
+        - **New topics:** `auto-create-topics`, `default-partitions` and `retention-time`.
+        - **Backups:** `object-store` and `backup-interval`. See [Back up and restore](../operations/backups.md).
+        - **Security:** `security`, and the other keys that [`gokafka secure init`](../operations/security.md) writes.
+
         ## The configuration file
 
         A broker reads only the first of these files:

@@ -32,7 +32,8 @@ public enum Chapter {
     OBJECTS("Object stores", ""),
     TIERING("Tiered storage", ""),
     LINKS("Links", """
-            A link lets you [move in, fail over and fail back](docs/guides/moving-from-kafka.md). Patterns are separated
+            A link lets you [move in](docs/guides/moving-from-kafka.md), and [fail over and fail
+            back](docs/operations/standby.md). Patterns are separated
             by commas, and `*` stands for any characters.
             """),
     SECURITY("Security", "The manual explains how to [secure a cluster](docs/operations/security.md)."),

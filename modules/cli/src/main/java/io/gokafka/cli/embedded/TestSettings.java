@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The settings of a test broker: the test's own settings override defaults that remove waiting. docs/guides/test-broker.md lists the defaults. */
+/** The settings of a test broker: the test's own settings override defaults that remove waiting. docs/reference/test-broker.md lists the defaults. */
 final class TestSettings {
     private static final Set<String> RESERVED =
             Set.of("id", "data-dir", "join-addr", "raft-addr", "raft-advertised-addr", "raft-peers", "transports");

@@ -5,7 +5,7 @@ public enum ExitCode {
     OK(0, "it worked"),
     FAILED(1, "it was tried, and failed; or a broker stopped by a fault"),
     USAGE(2, "the command line or the configuration is wrong; nothing was tried"),
-    UNREACHABLE(3, "no broker answered in time; or a new one found no cluster to join"),
+    UNREACHABLE(3, "no broker answered in time; a new broker found no cluster; or a broker ran out of memory"),
     DRIFT(4, "the cluster differs from the file of 'apply --detailed-exit-code'"),
     INTERRUPTED(130, "stopped by Ctrl-C (143: by SIGTERM)");
 

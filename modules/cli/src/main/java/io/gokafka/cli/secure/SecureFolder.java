@@ -177,7 +177,7 @@ public record SecureFolder(Path path) {
         return Optional.of(
                 "the CA " + (end.isBefore(now) ? "has expired" : "expires before this certificate,") + " at " + end
                         + ", and clients such as librdkafka refuse the brokers from then on."
-                        + " Follow 'Rotate the CA' in docs/operations/security.md");
+                        + " Follow 'Rotate the CA' in docs/operations/certificates.md");
     }
 
     private static String brokerFile(KeyStore.PrivateKeyEntry authority, List<String> hosts, int days)

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
         details = """
                 The whole [file](docs/operations/apply.md) is checked before the first change. No topic, queue or user
                 is ever deleted, and a second run changes nothing. Some changes [need a
-                flag](docs/operations/apply.md#what-needs-a-flag). FILE may be `-` for standard input. `gokafka export`
+                flag](docs/reference/apply.md#what-needs-a-flag). FILE may be `-` for standard input. `gokafka export`
                 prints such a file:
 
                     topics:

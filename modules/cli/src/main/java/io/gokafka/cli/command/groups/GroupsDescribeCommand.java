@@ -22,7 +22,7 @@ import java.util.List;
                 count as lag. A classic group's assignments are shown if its members are Kafka consumers.
 
                 For a share group: its members, its dead-letter topic, and [the
-                figures](docs/guides/queues.md#watch-a-queue) of each partition.
+                figures](docs/reference/metrics.md#queues) of each partition.
                 """)
 public final class GroupsDescribeCommand extends ClientCommand {
     @Override

@@ -20,9 +20,9 @@ import io.gokafka.client.GokafkaClient;
                 The command also names each difference from the source's brokers that can stop an application.
 
                 `--source-config` has [the TLS and SASL
-                settings](docs/guides/moving-from-kafka.md#the-file-of---source-config) for the source. A gokafka source
+                settings](docs/reference/links.md#the-file-of---source-config) for the source. A gokafka source
                 needs neither `--registry` nor `--registry-config`. With `--overwrite`, the source's ACLs, quotas and
-                settings [replace those that were made here](docs/guides/moving-from-kafka.md#changes-on-both-sides).
+                settings [replace those that were made here](docs/reference/links.md#changes-on-both-sides).
                 """)
 public final class LinksCheckCommand implements Command {
     @ParametersDelegate

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
         summary = "make copies writable, once they have caught up",
         examples = "gokafka links promote old --topics 'orders*'",
         details = """
-                The command [promotes](docs/guides/moving-from-kafka.md#promotion) the mirror topics that `--topics
+                The command [promotes](docs/reference/links.md#promotion) the mirror topics that `--topics
                 PATTERNS` names, all or none. With `--force`, the command says what is lost.
                 """)
 public final class LinksPromoteCommand implements Command {

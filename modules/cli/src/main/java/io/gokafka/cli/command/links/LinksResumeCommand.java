@@ -16,7 +16,7 @@ import java.util.List;
         arguments = "NAME",
         summary = "end a pause, and let stopped partitions try again",
         examples = "gokafka links resume old",
-        details = "The manual lists [why a partition stops](docs/guides/moving-from-kafka.md#when-a-link-stops).")
+        details = "The manual lists [why a partition stops](docs/incidents/links.md#when-a-link-stops).")
 public final class LinksResumeCommand implements Command {
     @Parameter(
             names = "--topics",

@@ -12,7 +12,7 @@ import io.gokafka.client.GokafkaClient;
         examples = "gokafka object-store claim",
         details = """
                 The command makes the cluster accept its `object-store` as it is, when [the right store is
-                lost](docs/operations/identity.md#the-store-is-empty-or-wrong). The store of another cluster is refused.
+                lost](docs/incidents/object-store.md#the-store-is-empty-or-wrong). The store of another cluster is refused.
                 """)
 public final class ObjectStoreClaimCommand extends ClientCommand {
     @Override

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
                 - `--offsets` replaces the partition and `--from`.
                 - `--search` and [`--filter`](docs/guides/console.md#filters) look at the decoded form.
                   Not with `--group`.
-                - `--key-format` and `--value-format` choose [a format](docs/guides/console.md#formats), such as `long`
+                - `--key-format` and `--value-format` choose [a format](docs/reference/console.md#formats), such as `long`
                   for the counts of Kafka Streams. A format replaces `--decode` for the keys or the values.
                 - `--decode` shows each key and value that has a schema id or a schema's GUID [as
                   JSON](docs/guides/schemas.md#write-and-read-records-as-json).

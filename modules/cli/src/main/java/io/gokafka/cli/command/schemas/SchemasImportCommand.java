@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
         summary = "copy another schema registry, with its ids and versions",
         examples = "gokafka schemas import --from https://registry.example.com --source-config registry.properties",
         details = """
-                The command [copies all subjects](docs/guides/schemas.md#import-another-registry) with their ids, GUIDs,
+                The command [copies all subjects](docs/reference/schema-import.md) with their ids, GUIDs,
                 metadata, versions and compatibility levels, also softly deleted versions. Run the command again to copy
                 what is new, or after an interruption. Nothing here is overwritten: an id with another meaning here is
                 reported. The exit code is 1 when something could not be copied.

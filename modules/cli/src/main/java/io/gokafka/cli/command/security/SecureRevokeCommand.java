@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
         details = """
                 With USER, the command revokes all certificates that `secure certificate` has made for the user. `--file
                 FILE` or `--serial HEX` revokes one certificate instead. The command writes `revoked.pem` in `--out
-                FOLDER`. [Copy that file to each broker](docs/operations/security.md#revoke-a-certificate).
+                FOLDER`. [Copy that file to each broker](docs/operations/certificates.md#revoke-a-certificate).
                 """)
 public final class SecureRevokeCommand implements Command {
     @Parameter(names = "--file", order = 1, placeholder = "FILE", description = "Revoke the certificate in this file")

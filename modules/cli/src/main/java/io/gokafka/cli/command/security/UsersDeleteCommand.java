@@ -13,7 +13,7 @@ import io.gokafka.client.GokafkaClient;
         examples = "gokafka users delete billing",
         details = """
                 The command ends the user's sessions, and removes the permissions of [its
-                certificates](docs/operations/security.md#revoke-a-certificate). The user's ACLs stay. A user without a
+                certificates](docs/operations/certificates.md#revoke-a-certificate). The user's ACLs stay. A user without a
                 password can be deleted if an ACL names that user.
                 """)
 public final class UsersDeleteCommand extends ClientCommand {

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
         examples = "gokafka storage convert --from file --to rocksdb ./data/node1",
         details = """
                 DIR is the broker's `data-dir`, and `--to` is required. The command [converts the data to another
-                storage plugin](docs/operations/plugins.md#change-the-storage-plugin), or [to the current format after
-                an upgrade](docs/operations/upgrading.md#a-database-of-whole-logs). You may interrupt or kill the
+                storage plugin](docs/operations/storage.md#change-the-storage-plugin), or [to the current format after
+                an upgrade](docs/reference/upgrade-steps.md#a-database-of-whole-logs). You may interrupt or kill the
                 command; it resumes when you run it again. Until the conversion is done, the broker's data is the old
                 data. Everything is read back and compared. The old data stays beside the new data until
                 `--delete-source`.

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
                 JSON has one object per line: the log as in `inspect`, then each batch, followed by its records as in
                 `consume`.
 
-                Of a [damaged log](docs/operations/troubleshooting.md#damage), the dump shows each readable batch and a
+                Of a [damaged log](docs/incidents/disks.md#damage), the dump shows each readable batch and a
                 line for each gap (`problem` in JSON), and the exit code is 1. The extent may be missing. Behind a
                 damaged header, an index may be unknown: `?`, or -1 in JSON.
                 """)

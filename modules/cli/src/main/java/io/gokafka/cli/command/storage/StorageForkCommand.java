@@ -20,7 +20,7 @@ import java.util.Map;
                 "gokafka storage fork ./copy/node1 --raft-peers node1@test1:19092,node2@test2:19092,node3@test3:19092",
         details = """
                 The command is for a restore drill, or a test cluster with real data. DIR is a copy, and becomes [a
-                member of a new cluster](docs/operations/identity.md#run-a-copy-beside-its-original). After a start, the
+                member of a new cluster](docs/operations/copy-a-cluster.md#run-a-copy-beside-its-original). After a start, the
                 copy cannot return to the original cluster. Run the same command on the copy of each broker, as the
                 broker's user. Then start the copies. Copies with the same `--name` get the same cluster id.
                 """)

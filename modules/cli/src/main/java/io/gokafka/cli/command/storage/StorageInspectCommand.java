@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
         details = """
                 DIR is the broker's `data-dir`, and is not changed. The command shows each log's indexes, offsets, last
                 term, segments, size, vote and snapshot, and the damaged logs that were
-                [quarantined](docs/operations/troubleshooting.md#damage). If a log is unreadable, the command prints the
+                [quarantined](docs/incidents/disks.md#damage). If a log is unreadable, the command prints the
                 reason and exits with 1. `--segments` prints each segment's range and, with `storage=file`, its files.
                 JSON has all of that, and where each term begins.
                 """)

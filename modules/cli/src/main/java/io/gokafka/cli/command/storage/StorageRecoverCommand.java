@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
                     + "its data for good; cannot be undone"
         },
         details = """
-                The command [makes a cluster of the survivors](docs/operations/recovery.md), when a majority of the
+                The command [makes a cluster of the survivors](docs/incidents/recovery.md), when a majority of the
                 brokers has lost its data for good. Brokers that are down or cut off come back by themselves, and lose
                 nothing; this command would throw their newer records away.
 

@@ -25,7 +25,7 @@ import java.util.List;
         examples = "gokafka storage rejoin ./data/node1",
         details = """
                 The command is for a data directory that is fenced, or that went back in time. The command quarantines
-                all data, so that the broker [returns as one with an empty disk](docs/operations/identity.md#rejoin).
+                all data, so that the broker [returns as one with an empty disk](docs/incidents/refused-disk.md#rejoin).
                 Nothing is deleted, so the disk needs room for a second copy. Run the command as the broker's user, for
                 one broker at a time, while the other brokers work.
                 """)

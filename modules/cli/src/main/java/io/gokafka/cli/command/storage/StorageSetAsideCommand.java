@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
         examples = "gokafka storage set-aside ./data/node1",
         details = """
                 DIR is the broker's `data-dir`. The command lists [what the broker has
-                quarantined](docs/operations/identity.md#set-aside-data). The broker may run. `--restore` works only
+                quarantined](docs/incidents/refused-disk.md#set-aside-data). The broker may run. `--restore` works only
                 before the broker has joined again.
 
                 - `NAME.records` has records that were cut off a log. Nearly always, nobody had acknowledged those

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
                 DIR is the broker's `data-dir`, and is not changed. The command checks each batch's checksum, the order
                 of indexes, offsets and terms, the index files, manifests, votes and snapshots. Each finding has its
                 log, file, position, index and offset, and is [`damaged` or
-                `crash`](docs/operations/troubleshooting.md#tools-for-a-stopped-broker). A `damaged` finding gives exit
+                `crash`](docs/incidents/disks.md#tools-for-a-stopped-broker). A `damaged` finding gives exit
                 code 1. At most 1000 findings are listed; all are counted. What a crash leaves behind is no damage,
                 because the next start clears it up.
                 """)

@@ -12,9 +12,9 @@ import io.gokafka.client.GokafkaClient;
         summary = "after a recovery, a copy or a loss, let objects be deleted again",
         examples = "gokafka tiering resume-deletion",
         details = """
-                The command lets the brokers [delete tiered objects](docs/operations/tiering.md#deletion) again after a
+                The command lets the brokers [delete tiered objects](docs/reference/tiering.md#deletion) again after a
                 recovery. The command also ends the wait after [a second copy of the cluster, or missing
-                objects](docs/operations/identity.md#object-stores), for backups too.
+                objects](docs/incidents/object-store.md#the-cluster-refuses-the-store), for backups too.
                 """)
 public final class TieringResumeDeletionCommand extends ClientCommand {
     @Override

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 
                 Afterwards, run `brokers remove` for the lost brokers, so that other brokers get replicas. If a lost
                 broker returns instead, its replicas follow the new leader. Their extra records are
-                [quarantined](docs/operations/identity.md#set-aside-data).
+                [quarantined](docs/incidents/refused-disk.md#set-aside-data).
                 """)
 public final class TopicsRecoverCommand extends ClientCommand {
     @Parameter(

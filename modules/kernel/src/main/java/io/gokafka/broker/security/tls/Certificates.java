@@ -157,7 +157,7 @@ public final class Certificates {
                 .map(authority -> "The CA '" + Printable.text(CertificateNames.subject(authority)) + "' "
                         + Expiry.text(Expiry.of(authority), now)
                         + ", and clients such as librdkafka refuse the broker from then on."
-                        + " Follow 'Rotate the CA' in docs/operations/security.md.");
+                        + " Follow 'Rotate the CA' in docs/operations/certificates.md.");
     }
 
     /** Takes over files that have changed. Broken files leave the earlier ones in use. */

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures a storage that is on the class path: what it appends, syncs, reads and writes to disk. Figures are for comparing
- * storages and settings on one machine. For docs/operations/plugins.md; no test.
+ * storages and settings on one machine. For docs/development/storage.md; no test.
  *
  * <pre>Measure STORAGE DIRECTORY BATCH_BYTES MEGABYTES LOGS SECONDS [KEY=VALUE...]</pre>
  */
