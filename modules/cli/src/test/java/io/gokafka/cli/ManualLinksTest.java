@@ -2,6 +2,7 @@ package io.gokafka.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,7 @@ class ManualLinksTest {
     private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
+    private static final Pattern RUNBOOK = Pattern.compile("runbook_url: docs/incidents/(\\S+)");
     private static final Pattern PAGE_IN_SOURCE = Pattern.compile(
             "(?<![\\w/])(?:\\.\\./|root/|/usr/share/doc/gokafka/)?(docs/[\\w/-]+\\.(?:md|png)(?:#[\\w-]+)?)");
 
@@ -74,6 +77,25 @@ class ManualLinksTest {
                 .toList();
 
         assertEquals(List.of(), unlisted, "add these pages to " + index);
+    }
+
+    @Test
+    void eachAlertNamesThePageThatTroubleshootingListsForIt() throws IOException {
+        List<String> rows =
+                text(DOCS.resolve("incidents/troubleshooting.md")).lines().toList();
+        List<String> rules = List.of(text(ROOT.resolve("distribution/src/image/monitoring/alerts.yml"))
+                .split("- alert: ", -1));
+        assertTrue(rules.size() > 1, "no alert was found");
+
+        for (String rule : rules.subList(1, rules.size())) {
+            String alert = rule.substring(0, rule.indexOf('\n'));
+            Matcher runbook = RUNBOOK.matcher(rule);
+            assertTrue(runbook.find(), alert + " needs a runbook_url below docs/incidents");
+            String link = "](" + runbook.group(1) + ")";
+            assertTrue(
+                    rows.stream().anyMatch(row -> row.contains("`" + alert + "`") && row.contains(link)),
+                    "troubleshooting.md needs a row with " + alert + " and a link to " + runbook.group(1));
+        }
     }
 
     /** A link in the file {@code source}. The anchor is empty when the link names no heading. */
