@@ -33,7 +33,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # For the schema registry's Python client, Helm and actionlint.
+      # For the schema registry's Python client, MkDocs, Helm and actionlint.
       - uses: mamba-org/setup-micromamba@v2
       # As root, because the attacks need network namespaces.
       - name: Build and test

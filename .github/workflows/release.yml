@@ -56,6 +56,7 @@ jobs:
           pattern: platform-*
           merge-multiple: true
           path: target/platforms
+      - uses: mamba-org/setup-micromamba@v2
       - run: distribution/src/release/tools.sh --checks
       - run: ./release "${GITHUB_REF_NAME#v}" --with "target/platforms/${GITHUB_REF_NAME#v}"
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" distribution/src/test/release/check.sh "target/release/${GITHUB_REF_NAME#v}"

@@ -13,6 +13,9 @@ if ! dpkg -s "${packages[@]}" >/dev/null 2>&1; then
   $sudo apt-get install -y -qq --no-install-recommends "${packages[@]}" >/dev/null
 fi
 "$here/../container/tools.sh"
+# Only this platform makes the site.
+[ "$(uname -m)" != x86_64 ] || "$here/../site/tools.sh" ||
+  echo "NOT INSTALLED: mkdocs-material. The step 'site' needs it." >&2
 
 # Debian has no actionlint.
 if [ "${1-}" = --checks ] && ! command -v actionlint >/dev/null && [ ! -x "$tools/actionlint/bin/actionlint" ]; then

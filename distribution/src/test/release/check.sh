@@ -25,6 +25,12 @@ for file in gokafka-*-{linux,macos}-*.{tar.gz,oci.tar}; do
     "$(jq -c '[.dependencies[] | .ref, .dependsOn[]] - [.components[]."bom-ref"]' "$sbom")"
 done
 
+step "the site has its pages and its search"
+tar -C "$work" -xzf "gokafka-$version-manual.tar.gz"
+for file in index.html incidents/troubleshooting.html search/search_index.js assets/iframe-worker.js; do
+  [ -s "$work/gokafka-$version-manual/$file" ] || fail "the site lacks $file"
+done
+
 step "the version is in every file"
 tar -C "$work" -xzf "gokafka-$version-$platform.tar.gz"
 image=$work/gokafka-$version
