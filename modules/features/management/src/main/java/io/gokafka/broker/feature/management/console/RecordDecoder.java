@@ -154,8 +154,7 @@ final class RecordDecoder {
         }
 
         /** What a search looks at. */
-        @Nullable
-        String text() {
+        @Nullable String text() {
             if (text == null) {
                 decode();
                 if (decoded != null) {
