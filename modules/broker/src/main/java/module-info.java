@@ -20,10 +20,6 @@ module io.gokafka.broker {
     exports io.gokafka.broker;
     exports io.gokafka.broker.plugin;
 
-    // The HTTP server's Json reads the components of records.
-    opens io.gokafka.broker.lifecycle to
-            io.gokafka.http;
-
     uses io.gokafka.api.consensus.ConsensusProvider;
     uses io.gokafka.api.objects.ObjectStoreProvider;
     uses io.gokafka.api.schema.SchemaFormat;

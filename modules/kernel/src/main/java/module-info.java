@@ -5,7 +5,6 @@
  * <p>A record's way in: {@code request.ProduceHandler}, {@code partition.PartitionWriter}, {@code partition.Replica}, then consensus and
  * storage behind their SPIs. Its way out: {@code request.FetchHandler}, {@code partition.PartitionReader}.
  */
-@SuppressWarnings("module") // the modules named below are compiled after this one
 module io.gokafka.kernel {
     requires transitive io.gokafka.api;
     requires transitive io.gokafka.http;
@@ -24,6 +23,7 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.dynamic;
     exports io.gokafka.broker.extension;
     exports io.gokafka.broker.hosting;
+    exports io.gokafka.broker.lifecycle;
     exports io.gokafka.broker.metadata;
     exports io.gokafka.broker.partition;
     exports io.gokafka.broker.peer;
@@ -36,8 +36,10 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.state;
     exports io.gokafka.broker.tier;
     exports io.gokafka.broker.topic;
-    exports io.gokafka.broker.identity to
-            io.gokafka.broker;
+
+    // The HTTP server's Json reads the components of records.
+    opens io.gokafka.broker.lifecycle to
+            io.gokafka.http;
 
     uses io.gokafka.broker.metadata.MetadataPart;
     uses io.gokafka.broker.topic.TopicSetting.Provider;

@@ -34,17 +34,18 @@ final class LayersTest {
     /** The layers of the kernel and the features from the bottom up, by the packages directly below {@link #BROKER}. */
     private static final List<Set<String>> LAYERS = List.of(
             Set.of(
-                    "clock", "codec", "config", "datadir", "dynamic", "limit", "plugin", "search", "service", "text",
-                    "thread", "topic"),
+                    "clock", "codec", "config", "datadir", "dynamic", "limit", "search", "service", "text", "thread",
+                    "topic"),
             Set.of("compaction", "disk", "identity", "partition", "registry", "state", "tier"),
             Set.of("hosting", "metadata", "offline", "peer"),
             Set.of("http", "request", "security"),
             Set.of("extension"),
             Set.of("admin", "transfer"),
             Set.of("coordinator"),
-            Set.of("feature"));
+            Set.of("feature"),
+            Set.of("plugin"));
 
-    /** Starts the kernel. It uses no layer above {@code extension}, and only {@link Broker} uses it. */
+    /** Starts the kernel. It uses no layer above {@code extension}, and only {@link Broker} and {@code plugin} use it. */
     private static final String LIFECYCLE = "lifecycle";
 
     /** These uses close cycles through released packages, whose classes cannot move. Add no use here. */
@@ -151,7 +152,7 @@ final class LayersTest {
         if (from.isEmpty() || from.equals(to)) {
             return true; // Broker gives the features to the kernel
         }
-        return !to.isEmpty() && !to.equals(LIFECYCLE) && layer(to) <= layer(from);
+        return !to.isEmpty() && (!to.equals(LIFECYCLE) || from.equals("plugin")) && layer(to) <= layer(from);
     }
 
     private static int layer(String name) {

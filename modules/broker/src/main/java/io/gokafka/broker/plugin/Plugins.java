@@ -11,6 +11,7 @@ import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
+import io.gokafka.broker.lifecycle.PluginLookup;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Threading.</b> Safe for use by several threads; plugins of different folders can be loaded at the same time.
  */
-public final class Plugins {
+public final class Plugins implements PluginLookup {
     private static final System.Logger LOG = System.getLogger(Plugins.class.getName());
 
     private final List<Path> parents;
@@ -90,34 +91,40 @@ public final class Plugins {
     }
 
     /** The storage of this name. */
+    @Override
     public StorageProvider storage(String name) {
         return new InContext.OfStorage((StorageProvider) announced(PluginKind.STORAGE, name));
     }
 
     /** The storage of this name, for a command that looks at a broker's data and does not run one. Not logged. */
+    @Override
     public StorageProvider storageForTools(String name) {
         return new InContext.OfStorage(
                 (StorageProvider) find(PluginKind.STORAGE, name).provider());
     }
 
     /** The consensus of this name. */
+    @Override
     public ConsensusProvider consensus(String name) {
         return new InContext.OfConsensus((ConsensusProvider) announced(PluginKind.CONSENSUS, name));
     }
 
     /** The consensus of this name, for a command that looks at a broker's data and does not run one. Not logged. */
+    @Override
     public ConsensusProvider consensusForTools(String name) {
         return new InContext.OfConsensus(
                 (ConsensusProvider) find(PluginKind.CONSENSUS, name).provider());
     }
 
     /** What the provider of a consensus lacks. The result of {@link #consensus} is a wrapper, which would hide that. */
+    @Override
     public Set<ConsensusAbility> lackedByConsensus(String name) {
         return ConsensusAbility.lackedBy(
                 (ConsensusProvider) find(PluginKind.CONSENSUS, name).provider());
     }
 
     /** The settings of all consensus plugins that can be loaded. */
+    @Override
     public List<ConfigKey<?>> consensusKeys() {
         return loadable(PluginKind.CONSENSUS, _ -> {}).stream()
                 .flatMap(plugin -> new InContext.OfConsensus((ConsensusProvider) plugin.provider()).settings().stream())
@@ -125,23 +132,27 @@ public final class Plugins {
     }
 
     /** The server's end of the transport of this name. */
+    @Override
     public TransportProvider transport(String name) {
         return servers.apply(new InContext.OfTransport((TransportProvider) announced(PluginKind.TRANSPORT, name)));
     }
 
     /** The client's end of the transport of this name. Not logged, as commands of a few lines use it. */
+    @Override
     public ClientTransportProvider clientTransport(String name) {
         return clients.apply(new InContext.OfClientTransport((ClientTransportProvider)
                 find(PluginKind.CLIENT_TRANSPORT, name).provider()));
     }
 
     /** The source of this name, for a link. Not logged, as each check of a source looks it up. */
+    @Override
     public SourceProvider source(String name) {
         return new InContext.OfSource(
                 (SourceProvider) find(PluginKind.SOURCE, name).provider());
     }
 
     /** The object store for URLs with this scheme. */
+    @Override
     public ObjectStoreProvider objectStore(String name) {
         return new InContext.OfObjectStore((ObjectStoreProvider) announced(PluginKind.OBJECT_STORE, name));
     }
@@ -153,11 +164,13 @@ public final class Plugins {
     }
 
     /** The names of the built-in object stores, and of those in the folders named {@code objects-*}. Opens no folder. */
+    @Override
     public List<String> objectStoreNames() {
         return names(PluginKind.OBJECT_STORE);
     }
 
     /** The names of the built-in storages, and of those in the folders named {@code storage-*}. Opens no folder. */
+    @Override
     public List<String> storageNames() {
         return names(PluginKind.STORAGE);
     }
@@ -176,6 +189,7 @@ public final class Plugins {
     }
 
     /** The built-in schema formats, and those in the folders named {@code schema-*}. The folders are opened at the result's first use. */
+    @Override
     public SchemaFormats schemaFormats() {
         return SchemaFormats.of(
                 () -> Stream.concat(Stream.of(builtIn), folders.stream().filter(Plugins::holdsFormats))

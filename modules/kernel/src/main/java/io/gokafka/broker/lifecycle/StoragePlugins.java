@@ -13,7 +13,6 @@ import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
-import io.gokafka.broker.plugin.Plugins;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>Threading: for the thread that starts the broker.
  */
-record StoragePlugins(LoadedConfig config, Plugins plugins) {
+record StoragePlugins(LoadedConfig config, PluginLookup plugins) {
     private static final System.Logger LOG = System.getLogger(StoragePlugins.class.getName());
 
     /** The keys of each storage that the configuration names, or has a setting of. */

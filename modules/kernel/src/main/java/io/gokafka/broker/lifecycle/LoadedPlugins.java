@@ -21,7 +21,6 @@ import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.ObjectStores;
-import io.gokafka.broker.plugin.Plugins;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ record LoadedPlugins(
 
     private static final System.Logger LOG = System.getLogger(LoadedPlugins.class.getName());
 
-    static LoadedPlugins load(LoadedConfig config, Plugins plugins, List<BrokerFeature> features) {
+    static LoadedPlugins load(LoadedConfig config, PluginLookup plugins, List<BrokerFeature> features) {
         BrokerConfig broker = BrokerConfig.from(config.settings());
         BrokerConfig.PluginChoice choice = broker.plugins();
         StoragePlugins storages = new StoragePlugins(config, plugins);
@@ -109,7 +108,7 @@ record LoadedPlugins(
                 keys);
     }
 
-    private record PluginStores(Plugins plugins, Settings settings) implements ObjectStores {
+    private record PluginStores(PluginLookup plugins, Settings settings) implements ObjectStores {
         @Override
         public ObjectStore open(URI location) {
             List<String> names = plugins.objectStoreNames();
@@ -140,7 +139,7 @@ record LoadedPlugins(
     }
 
     /** Nobody asked for it: its plugin may have been removed. */
-    private static Optional<TransportProvider> ifInstalled(String name, Plugins plugins) {
+    private static Optional<TransportProvider> ifInstalled(String name, PluginLookup plugins) {
         try {
             return Optional.of(plugins.transport(name));
         } catch (ConfigException e) {
@@ -149,7 +148,7 @@ record LoadedPlugins(
         }
     }
 
-    private static ClientTransportProvider betweenBrokers(List<String> names, Plugins plugins) {
+    private static ClientTransportProvider betweenBrokers(List<String> names, PluginLookup plugins) {
         ConfigException problem = new ConfigException("no transport is configured");
         for (String name : names) {
             try {

@@ -43,7 +43,6 @@ import io.gokafka.broker.http.StatusHandler;
 import io.gokafka.broker.identity.DiskProgress;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.offline.StoredAddresses;
-import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
@@ -103,7 +102,7 @@ public final class BrokerStartup {
      * @throws ConfigException as {@code Broker.start} says
      */
     public static RunningBroker start(
-            LoadedConfig config, Plugins plugins, List<BrokerFeature> features, String version) {
+            LoadedConfig config, PluginLookup plugins, List<BrokerFeature> features, String version) {
         BrokerStartup startup = new BrokerStartup(LoadedPlugins.load(config, plugins, features), features, version);
         try {
             return startup.start();

@@ -9,7 +9,6 @@ import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.datadir.ConsensusFile;
 import io.gokafka.broker.datadir.DataDirectory;
-import io.gokafka.broker.plugin.Plugins;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.Optional;
  *
  * <p>Threading: for the thread that starts the broker.
  */
-record ConsensusPlugins(LoadedConfig config, Plugins plugins) {
+record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
     private static final System.Logger LOG = System.getLogger(ConsensusPlugins.class.getName());
 
     /** The plugin until a cluster names another one. {@link ConsensusFile#claim} checks the result under the directory's lock. */
