@@ -4,4 +4,11 @@
 here=$(cd "$(dirname "$0")" && pwd -P) || exit 1
 . "$here/.mvn/find-jdk.sh"
 # Sourced, because it looks for .mvn beside the script that was started.
-. "$here/.mvn/wrapper/mvnw"
+maven() { . "$here/.mvn/wrapper/mvnw"; }
+
+# A run of this project's tests has a short output, unless a flag chooses the output.
+case " $* " in
+  *" -q "* | *" --quiet "* | *" -X "* | *" --debug "* | *" -l "* | *" --log-file "* | *" -f "* | *" --file "*) ;;
+  *" verify "* | *" test "* | *" test-compile "*) [ "$(pwd -P)" != "$here" ] || . "$here/.mvn/short-output.sh" ;;
+esac
+maven "$@"

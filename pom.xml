@@ -120,6 +120,8 @@
 
     <!-- Tests with these JUnit tags are left to the profiles of the same names. docs/development/testing.md describes the tiers. -->
     <excludedGroups>ci,long</excludedGroups>
+    <!-- The output of a class goes to target/*-reports/CLASS-output.txt. mvnw prints the output of a failed test. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
     <image.complete>false</image.complete>
     <!-- The profile "long" makes all repetitions instead. -->
@@ -630,7 +632,6 @@
         <module>verification/fuzz</module>
         <module>benchmarks/harness</module>
         <module>benchmarks/jmh</module>
-        <module>verification/summary</module>
       </modules>
     </profile>
 

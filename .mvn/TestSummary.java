@@ -1,0 +1,130 @@
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+/**
+ * Prints the skipped tests with their reasons, and the failed tests with their logs: {@code java TestSummary.java FILE}.
+ * Reads Maven's reports below the working directory. Reports that are older than the file belong to an earlier build.
+ */
+final class TestSummary {
+    /** The depth of modules/features/NAME. */
+    private static final int MODULE_DEPTH = 3;
+
+    private static final int MAX_LOGS = 5;
+    private static final int MAX_NAMES = 30;
+    private static final int MAX_LOG_LINES = 60;
+    private static final int MAX_LINE_LENGTH = 300;
+
+    /** A test that did not pass. The mark is the report's element "skipped", "failure" or "error". */
+    private record Outcome(File report, Element mark) {
+        Element test() {
+            return (Element) mark.getParentNode();
+        }
+
+        String className() {
+            return test().getAttribute("classname").replaceFirst(".*\\.", "");
+        }
+
+        String name() {
+            String method = test().getAttribute("name");
+            return method.isEmpty() ? className() : className() + "." + method;
+        }
+
+        String reason() {
+            return (mark.getAttribute("message") + "\n" + mark.getTextContent())
+                    .strip()
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .replaceFirst("^(org\\.opentest4j\\.TestAbortedException: )?(Assumption failed: )?", "");
+        }
+    }
+
+    private TestSummary() {}
+
+    public static void main(String[] args) throws Exception {
+        long began = new File(args[0]).lastModified();
+        DocumentBuilder parser = DocumentBuilderFactory.newInstance().newDocumentBuilder();
+        List<Outcome> skipped = new ArrayList<>();
+        List<Outcome> failed = new ArrayList<>();
+        for (File report : reports(new File("."), MODULE_DEPTH).toList()) {
+            if (report.lastModified() < began) {
+                continue;
+            }
+            try {
+                Element suite = parser.parse(report).getDocumentElement();
+                elements(suite, "skipped").forEach(mark -> skipped.add(new Outcome(report, mark)));
+                elements(suite, "failure", "error").forEach(mark -> failed.add(new Outcome(report, mark)));
+            } catch (IOException | SAXException e) {
+                System.out.println("Cannot read " + report + ": " + e.getMessage());
+            }
+        }
+        printSkipped(skipped);
+        printFailed(failed);
+    }
+
+    private static void printSkipped(List<Outcome> skipped) {
+        Map<String, Integer> counts = new TreeMap<>();
+        skipped.forEach(test -> counts.merge(test.className() + ": " + test.reason(), 1, Integer::sum));
+        System.out.println(counts.isEmpty() ? "No test was skipped." : "Skipped tests, with what they need:");
+        counts.forEach((what, count) -> System.out.printf("%5d of %s%n", count, what));
+        if (counts.keySet().stream().anyMatch(what -> what.contains("NOT TESTED"))) {
+            System.out.println("distribution/src/test/tools.sh installs the missing programs.");
+        }
+    }
+
+    private static void printFailed(List<Outcome> failed) {
+        if (failed.isEmpty()) {
+            return;
+        }
+        failed.stream().limit(MAX_LOGS).forEach(TestSummary::printLog);
+        System.out.printf("%nFailed tests: %d%n", failed.size());
+        failed.stream().limit(MAX_NAMES).forEach(test -> printIndented(test.name() + ": " + test.reason()));
+    }
+
+    private static void printLog(Outcome failed) {
+        System.out.printf("%n%s has failed. Its whole log is in %s%n", failed.name(), failed.report());
+        elements(failed.test(), "system-out", "system-err").forEach(stream -> {
+            List<String> lines = stream.getTextContent().lines().toList();
+            int shown = Math.min(lines.size(), MAX_LOG_LINES);
+            System.out.printf("%s, the last %d of %d lines:%n", stream.getTagName(), shown, lines.size());
+            lines.stream().skip(lines.size() - shown).forEach(TestSummary::printIndented);
+        });
+    }
+
+    private static void printIndented(String line) {
+        System.out.println(
+                "  " + (line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "..." : line));
+    }
+
+    private static Stream<File> reports(File folder, int depth) {
+        Stream<File> own = Stream.of("target/surefire-reports", "target/failsafe-reports")
+                .flatMap(name -> children(new File(folder, name)))
+                .filter(file -> file.getName().matches("TEST-.*\\.xml"));
+        Stream<File> below = children(folder)
+                .filter(child -> depth > 0 && !child.getName().matches("target|src|\\..*"))
+                .flatMap(child -> reports(child, depth - 1));
+        return Stream.concat(own, below);
+    }
+
+    private static Stream<File> children(File folder) {
+        return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of).sorted();
+    }
+
+    private static Stream<Element> elements(Element parent, String... tags) {
+        return Stream.of(tags).flatMap(tag -> {
+            NodeList nodes = parent.getElementsByTagName(tag);
+            return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i));
+        });
+    }
+}
