@@ -292,6 +292,11 @@
       </dependency>
       <dependency>
         <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-kit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
         <artifactId>gokafka-storage-faulty</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -623,6 +628,7 @@
         <module>modules/testing/test-broker</module>
         <module>modules/testing/test-image</module>
         <module>modules/testing/test</module>
+        <module>modules/testing/kit</module>
         <module>verification/it-kafka-2.8</module>
         <module>verification/it-kafka-tools</module>
         <module>verification/storage-faulty</module>

@@ -281,6 +281,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.gokafka</groupId>
+          <artifactId>gokafka-kit</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Tests drive the image with Kafka's own client. -->
         <dependency>
           <groupId>org.apache.kafka</groupId>

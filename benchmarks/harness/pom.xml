@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-api</artifactId>
     </dependency>
     <!-- Found by ServiceLoader: what is compared. -->

@@ -23,6 +23,10 @@
   <dependencies>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-broker</artifactId>
     </dependency>
     <dependency>

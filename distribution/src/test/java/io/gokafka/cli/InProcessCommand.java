@@ -6,7 +6,7 @@ import io.gokafka.cli.command.shared.Connector;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

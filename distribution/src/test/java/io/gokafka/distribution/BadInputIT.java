@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.kit.process.Image;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

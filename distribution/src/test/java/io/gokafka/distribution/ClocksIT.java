@@ -4,6 +4,7 @@ import static io.gokafka.distribution.WallClocks.setAhead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.tck.consensus.Await;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

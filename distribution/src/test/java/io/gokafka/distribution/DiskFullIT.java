@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -8,6 +8,7 @@ import io.gokafka.client.Producer;
 import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.RecordMetadata;
+import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

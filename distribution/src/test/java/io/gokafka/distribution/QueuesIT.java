@@ -9,6 +9,8 @@ import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.QueueConfig;
 import io.gokafka.client.QueueConsumer;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

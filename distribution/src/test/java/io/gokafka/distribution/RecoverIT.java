@@ -9,6 +9,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.tck.consensus.Await;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonParser;
 import io.gokafka.api.request.ListSchemas;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -59,7 +61,7 @@ class RegistryKillIT {
         try (http;
                 TestCluster cluster = new TestCluster(directory);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int port : Arrays.copyOf(TestCluster.freePorts(), 3)) {
+            for (int port : Arrays.copyOf(Ports.next(4), 3)) {
                 cluster.add("registry-addr=127.0.0.1:" + port);
                 urls.add("http://127.0.0.1:" + port);
             }

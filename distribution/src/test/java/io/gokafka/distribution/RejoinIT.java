@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.BrokerId;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,8 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.gokafka.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.kit.process.Image;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package io.gokafka.distribution;
 
+import io.gokafka.kit.process.ServerProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
@@ -7,11 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
 /** A file system in memory that only one broker has, for its data directory: mounted in a user namespace, so nobody has to be root. */
@@ -21,9 +19,9 @@ public final class SmallDisk {
 
     private final Path directory;
     private final int mebibytes;
-    private final Supplier<@Nullable Process> broker;
+    private final ServerProcess broker;
 
-    SmallDisk(Path directory, int mebibytes, Supplier<@Nullable Process> broker) {
+    SmallDisk(Path directory, int mebibytes, ServerProcess broker) {
         this.directory = directory;
         this.mebibytes = mebibytes;
         this.broker = broker;
@@ -63,7 +61,7 @@ public final class SmallDisk {
 
     /** The data directory as the broker sees it. */
     public Path data() {
-        return Path.of("/proc/" + Objects.requireNonNull(broker.get()).pid() + "/root" + directory.toAbsolutePath());
+        return Path.of("/proc/" + broker.pid() + "/root" + directory.toAbsolutePath());
     }
 
     private Path filler() {

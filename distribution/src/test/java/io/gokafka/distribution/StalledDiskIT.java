@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Producer;
 import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
+import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,10 +8,10 @@ import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.cli.InProcessCommand;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.process.Image;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,17 +19,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Brokers of the image on this machine, on free ports, with data in a folder of the test's. */
 @NullMarked
 public final class TestCluster implements AutoCloseable {
-    private static final Random RANDOM = new Random(); // the test runs of one machine keep out of each other's way
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet(); // whoever got one may not listen yet
+
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** On a busy machine, a start has taken over a minute. */
@@ -82,7 +78,7 @@ public final class TestCluster implements AutoCloseable {
     public BrokerNode add(String... own) throws IOException {
         List<String> all = new ArrayList<>(settings);
         all.addAll(List.of(own));
-        BrokerNode node = new BrokerNode(directory, "node" + (nodes.size() + 1), freePorts(), all);
+        BrokerNode node = new BrokerNode(directory, "node" + (nodes.size() + 1), Ports.next(4), all);
         nodes.add(node);
         return node;
     }
@@ -136,10 +132,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until all replicas of a broker are in sync. */
     public void awaitInSync(BrokerNode node) {
-        Await.until(
-                () -> node.id() + " is in sync:\n" + node.logText(),
-                PATIENCE,
-                () -> node.status("/health/in-sync") == 200);
+        Await.until(() -> node.id() + " is in sync:\n" + node.logText(), PATIENCE, node::isInSync);
     }
 
     /**
@@ -189,24 +182,6 @@ public final class TestCluster implements AutoCloseable {
                 return !found.isEmpty();
             });
             return node(found.getFirst());
-        }
-    }
-
-    /** None that the system gives to an outgoing connection before the broker listens, or while it is down: Linux takes those from 32768 on. */
-    public static int[] freePorts() {
-        return RANDOM.ints(12_000, 32_000)
-                .filter(TestCluster::isFree)
-                .filter(GIVEN::add)
-                .limit(4)
-                .toArray();
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
-        } catch (IOException e) {
-            return false; // that is the answer
         }
     }
 

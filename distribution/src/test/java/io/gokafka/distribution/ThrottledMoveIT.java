@@ -7,6 +7,7 @@ import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Producer;
 import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.gokafka.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

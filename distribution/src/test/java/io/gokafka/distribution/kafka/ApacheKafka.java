@@ -1,18 +1,17 @@
 package io.gokafka.distribution.kafka;
 
-import io.gokafka.distribution.Await;
-import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.KafkaInstallation;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.kit.process.ServerProcess;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,37 +36,32 @@ final class ApacheKafka implements AutoCloseable {
             this.folder = folder;
         }
 
-        /** The command that runs a class with this version's jars. Skips the test where the jars are missing, except in CI. */
+        /** The command that runs a class with this version's jars. */
         List<String> java(String... arguments) {
+            return installed().java(arguments);
+        }
+
+        /** Skips the test where the jars are missing, except in CI. */
+        private KafkaInstallation installed() {
             Path jars = Path.of(folder).toAbsolutePath();
             String missing = "NOT TESTED: " + jars + " is missing; run distribution/src/test/kafka.sh";
             if (!Files.isDirectory(jars) && "true".equals(System.getenv("CI"))) {
                 throw new AssertionError(missing);
             }
             Assumptions.assumeTrue(Files.isDirectory(jars), missing);
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx384m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-cp",
-                    jars + "/*"));
-            command.addAll(List.of(arguments));
-            return command;
+            return new KafkaInstallation(jars, List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         }
     }
 
     private final Version version;
     private final Path directory;
     private final List<int[]> ports;
-    private final Map<Integer, Process> processes = new HashMap<>();
+    private final Map<Integer, ServerProcess> processes = new HashMap<>();
 
     private ApacheKafka(Version version, Path directory, int brokers) {
         this.version = version;
         this.directory = directory;
-        this.ports = IntStream.range(0, brokers)
-                .mapToObj(_ -> TestCluster.freePorts())
-                .toList();
+        this.ports = IntStream.range(0, brokers).mapToObj(_ -> Ports.next(4)).toList();
     }
 
     static ApacheKafka start(Version version, Path directory, int brokers) throws Exception {
@@ -102,20 +96,22 @@ final class ApacheKafka implements AutoCloseable {
     }
 
     private void startZooKeeper() throws IOException {
+        KafkaInstallation.write(
+                config(ZOOKEEPER),
+                Map.of(
+                        "clientPortAddress",
+                        "127.0.0.1",
+                        "clientPort",
+                        "" + ports.getFirst()[1],
+                        "dataDir",
+                        data(ZOOKEEPER)));
         run(
                 ZOOKEEPER,
-                "-Dzookeeper.admin.enableServer=false",
-                "-Dzookeeper.jmx.log4j.disable=true",
-                "org.apache.zookeeper.server.ZooKeeperServerMain",
-                write(
-                        ZOOKEEPER,
-                        Map.of(
-                                "clientPortAddress",
-                                "127.0.0.1",
-                                "clientPort",
-                                "" + ports.getFirst()[1],
-                                "dataDir",
-                                data(ZOOKEEPER))));
+                new ProcessBuilder(version.java(
+                        "-Dzookeeper.admin.enableServer=false",
+                        "-Dzookeeper.jmx.log4j.disable=true",
+                        "org.apache.zookeeper.server.ZooKeeperServerMain",
+                        config(ZOOKEEPER).toString())));
     }
 
     private void prepare(int id, Map<String, String> more) throws Exception {
@@ -135,74 +131,50 @@ final class ApacheKafka implements AutoCloseable {
                 "PLAINTEXT://" + address(id) + (more.containsKey("listeners") ? "," + more.get("listeners") : "");
         if (version == Version.OLDEST) {
             settings.put("broker.id", "" + id);
+            settings.put("listeners", listeners);
             settings.put("zookeeper.connect", "127.0.0.1:" + ports.getFirst()[1]);
         } else {
-            listeners += ",CONTROLLER://127.0.0.1:" + ports.get(id)[1];
-            settings.putAll(kraft(id));
+            settings.putAll(KafkaInstallation.kraft(id, Path.of(data(id)), listeners, controllers()));
+            settings.put("broker.heartbeat.interval.ms", "500");
+            settings.put("broker.session.timeout.ms", "4000");
             settings.put("share.coordinator.state.topic.num.partitions", "3");
             settings.put("share.coordinator.state.topic.replication.factor", replicas);
             settings.put("share.coordinator.state.topic.min.isr", "1");
         }
-        settings.putAll(more);
-        settings.put("listeners", listeners);
-        String file = write(id, settings);
-        if (version == Version.NEWEST) {
-            Child.Result format = Child.run(
-                    "",
-                    Map.of(),
-                    version.java("kafka.tools.StorageTool", "format", "-t", "MkU3OEVBNTcwNTJENDM2Qk", "-c", file));
-            if (format.exit() != 0) {
-                throw new IOException(format.output());
+        more.forEach((key, value) -> {
+            if (!key.equals("listeners")) {
+                settings.put(key, value);
             }
+        });
+        if (version == Version.NEWEST) {
+            version.installed().format(config(id), settings);
+        } else {
+            KafkaInstallation.write(config(id), settings);
         }
     }
 
-    private Map<String, String> kraft(int id) {
-        String voters = IntStream.range(0, ports.size())
-                .mapToObj(each -> each + "@127.0.0.1:" + ports.get(each)[1])
-                .collect(Collectors.joining(","));
-        return Map.of(
-                "node.id", "" + id,
-                "process.roles", "broker,controller",
-                "controller.quorum.voters", voters,
-                "controller.listener.names", "CONTROLLER",
-                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL,SSL:SSL",
-                "broker.heartbeat.interval.ms", "500",
-                "broker.session.timeout.ms", "4000");
+    private Map<Integer, String> controllers() {
+        return IntStream.range(0, ports.size())
+                .boxed()
+                .collect(Collectors.toMap(id -> id, id -> "127.0.0.1:" + ports.get(id)[1]));
     }
 
     private String data(int id) {
         return directory.resolve("data" + id).toString();
     }
 
-    private String write(int id, Map<String, String> settings) throws IOException {
-        Properties properties = new Properties();
-        properties.putAll(settings);
-        try (Writer out = Files.newBufferedWriter(config(id))) {
-            properties.store(out, null);
-        }
-        return config(id).toString();
-    }
-
     private Path config(int id) {
         return directory.resolve("server" + id + ".properties");
     }
 
-    private void run(int id, String... arguments) throws IOException {
-        processes.put(
-                id,
-                new ProcessBuilder(version.java(arguments))
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile()))
-                        .start());
-    }
-
-    private Path log(int id) {
-        return directory.resolve("server" + id + ".log");
+    private void run(int id, ProcessBuilder command) throws IOException {
+        processes
+                .computeIfAbsent(id, _ -> new ServerProcess(directory.resolve("server" + id + ".log")))
+                .launch(command);
     }
 
     void start(int id) throws IOException {
-        run(id, "kafka.Kafka", config(id).toString());
+        run(id, version.installed().broker(config(id)));
     }
 
     /** Waits until all brokers are in the cluster. */
@@ -211,20 +183,19 @@ final class ApacheKafka implements AutoCloseable {
             Await.until(
                     "Kafka runs",
                     START,
-                    () -> !processes.values().stream().allMatch(Process::isAlive)
+                    () -> !processes.values().stream().allMatch(ServerProcess::isRunning)
                             || Kafka.get(admin.describeCluster().nodes()).size() == ports.size());
         }
-        for (Map.Entry<Integer, Process> process : processes.entrySet()) {
-            if (!process.getValue().isAlive()) {
-                throw new IOException("Kafka has ended:\n" + Files.readString(log(process.getKey())));
+        for (ServerProcess process : processes.values()) {
+            if (!process.isRunning()) {
+                throw new IOException("Kafka has ended:\n" + process.logText());
             }
         }
     }
 
     /** SIGKILL, and waits for the end. */
     void kill(int id) {
-        Optional.ofNullable(processes.remove(id))
-                .ifPresent(process -> process.destroyForcibly().onExit().join());
+        Optional.ofNullable(processes.remove(id)).ifPresent(ServerProcess::kill);
     }
 
     private String address(int id) {

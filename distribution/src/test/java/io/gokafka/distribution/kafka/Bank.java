@@ -2,7 +2,7 @@ package io.gokafka.distribution.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;

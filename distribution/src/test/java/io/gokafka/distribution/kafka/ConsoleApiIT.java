@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.gokafka.api.security.ClientSecurity;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
+import io.gokafka.tck.consensus.Await;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;

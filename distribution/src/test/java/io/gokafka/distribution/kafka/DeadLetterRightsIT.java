@@ -17,7 +17,7 @@ import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.QueueConfig;
 import io.gokafka.client.QueueConsumer;
 import io.gokafka.client.Redrive;
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

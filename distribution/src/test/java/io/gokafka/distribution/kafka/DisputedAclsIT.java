@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.transport.kafka.source.ScriptedKafka;
 import java.util.List;
 import java.util.Set;

@@ -3,9 +3,9 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

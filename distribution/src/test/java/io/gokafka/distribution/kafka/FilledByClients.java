@@ -4,7 +4,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceSettings;
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.source.SourceCluster;
 import io.gokafka.transport.kafka.source.KafkaSourceProvider;
 import java.time.Duration;

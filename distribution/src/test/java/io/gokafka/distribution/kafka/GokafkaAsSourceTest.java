@@ -3,7 +3,7 @@ package io.gokafka.distribution.kafka;
 import io.gokafka.broker.Broker;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.plugin.Plugins;
-import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Ports;
 import io.gokafka.tck.source.SourceCluster;
 import io.gokafka.tck.source.SourceContract;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class GokafkaAsSourceTest extends SourceContract {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        int[] ports = TestCluster.freePorts();
+        int[] ports = Ports.next(4);
         String kafka = "127.0.0.1:" + ports[0];
         Map<String, String> settings = Map.of(
                 "data-dir", folder.toString(),

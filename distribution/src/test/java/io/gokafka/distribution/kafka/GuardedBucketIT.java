@@ -3,8 +3,8 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
 import io.gokafka.tck.objects.S3Mock;
 import io.gokafka.tck.objects.S3Mode;
 import java.io.IOException;

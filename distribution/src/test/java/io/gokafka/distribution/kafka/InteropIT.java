@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,7 +97,7 @@ class InteropIT {
             consumer.assign(List.of(tp));
             consumer.seekToBeginning(List.of(tp));
             var read = new java.util.ArrayList<io.gokafka.client.ConsumerRecord>();
-            io.gokafka.distribution.Await.until("the record comes", Kafka.PATIENCE, () -> {
+            io.gokafka.tck.consensus.Await.until("the record comes", Kafka.PATIENCE, () -> {
                 read.addAll(consumer.poll(java.time.Duration.ofMillis(200)));
                 return !read.isEmpty();
             });

@@ -1,7 +1,7 @@
 package io.gokafka.distribution.kafka;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,10 +3,11 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,7 @@ final class LinkUpgradeIT {
 
     @Test
     void aReleasedPrimaryGivesItsQueuesAndThroughItsRegistryItsSchemas() throws Exception {
-        String registry = "127.0.0.1:" + TestCluster.freePorts()[0];
+        String registry = Ports.nextAddress();
         try (TestCluster primary = cluster("primary", Release.FORMAT_3.image(), "registry-addr=" + registry);
                 TestCluster standby = cluster("standby", Image.built())) {
             LinkCommands links = new LinkCommands(standby);

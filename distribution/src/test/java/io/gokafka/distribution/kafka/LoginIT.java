@@ -11,7 +11,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

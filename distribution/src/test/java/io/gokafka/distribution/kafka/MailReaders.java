@@ -2,7 +2,7 @@ package io.gokafka.distribution.kafka;
 
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

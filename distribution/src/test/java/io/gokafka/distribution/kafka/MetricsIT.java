@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.gokafka.distribution.Await;
-import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -37,7 +37,7 @@ class MetricsIT {
     private static final Path SHIPPED = Path.of("src/image/monitoring").toAbsolutePath();
 
     private final Kafka kafka;
-    private final String address = "127.0.0.1:" + TestCluster.freePorts()[0];
+    private final String address = Ports.nextAddress();
 
     MetricsIT(Kafka kafka) {
         this.kafka = kafka;

@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -248,7 +249,7 @@ final class MoveFromKafkaIT {
 
     @Test
     void badInputIsNamedAndChangesNothing() throws Exception {
-        links.fails("cannot be reached", "check", "--from", "127.0.0.1:" + TestCluster.freePorts()[0]);
+        links.fails("cannot be reached", "check", "--from", Ports.nextAddress());
 
         create("taken", Map.of());
         write(here, "taken", 0, 1);

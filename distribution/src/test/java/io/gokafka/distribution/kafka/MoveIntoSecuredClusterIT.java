@@ -3,9 +3,10 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Await;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ class MoveIntoSecuredClusterIT {
 
     @Test
     void aPromotionWaitsForTheAclsOfATopicThatWasOpen() throws Exception {
-        String mesh = "127.0.0.1:" + TestCluster.freePorts()[0];
+        String mesh = Ports.nextAddress();
         try (TestCluster old = new TestCluster(Files.createDirectory(folder.resolve("old")));
                 TestCluster here = new TestCluster(
                         folder,

@@ -1,8 +1,9 @@
 package io.gokafka.distribution.kafka;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,7 @@ class NewAddressesIT {
         try (TestCluster cluster = TestCluster.ofThree(directory, KeptState.SETTINGS)) {
             state.checkAndAdvance(cluster);
 
-            move(cluster, Stream.generate(TestCluster::freePorts).limit(3).toList());
+            move(cluster, Stream.generate(() -> Ports.next(4)).limit(3).toList());
             BrokerNode waiting = cluster.node(0);
             waiting.start("--join-addr", cluster.bootstrap());
             Await.until(

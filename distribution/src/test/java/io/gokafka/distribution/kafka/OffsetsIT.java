@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.kafka.Members.Member;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

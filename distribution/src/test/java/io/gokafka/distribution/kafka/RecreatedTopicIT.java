@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gokafka.client.ConsumerConfig;
 import io.gokafka.client.StartFrom;
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

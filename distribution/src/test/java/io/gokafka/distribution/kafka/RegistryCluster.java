@@ -1,8 +1,9 @@
 package io.gokafka.distribution.kafka;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
+import io.gokafka.kit.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ record RegistryCluster(TestCluster brokers, GokafkaClient client, String urls) i
         List<String> urls = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
-                String address = "127.0.0.1:" + TestCluster.freePorts()[0];
+                String address = Ports.nextAddress();
                 brokers.add("registry-addr=" + address);
                 urls.add("http://" + address);
             }

@@ -2,8 +2,8 @@ package io.gokafka.distribution.kafka;
 
 import io.gokafka.api.request.Feature;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;

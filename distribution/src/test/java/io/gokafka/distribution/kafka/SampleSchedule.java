@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

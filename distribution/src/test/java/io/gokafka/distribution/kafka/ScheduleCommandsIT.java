@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,18 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.schedule.ScheduleHistory;
+import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
@@ -40,10 +41,12 @@ final class ScheduledMails {
         KCAT
     }
 
+    private record Acknowledged(ScheduleHistory.Change change, long at) {}
+
     /** The value of each key's latest schedule. A value is the key, an at sign and the due time. */
     private final Map<String, String> latest = new HashMap<>();
-    /** The values that were moved or cancelled only after their due times. */
-    private final Set<String> replacedLate = new HashSet<>();
+
+    private final List<Acknowledged> changes = new ArrayList<>();
 
     private int keyCount;
     private int replacedInTime;
@@ -138,8 +141,11 @@ final class ScheduledMails {
             String replaced = latest.remove(key);
             if (replaced != null && acknowledged < dueOf(replaced)) {
                 replacedInTime++;
-            } else if (replaced != null) {
-                replacedLate.add(replaced);
+            }
+            String value = values.getOrDefault(key, "cancellation");
+            if (!value.equals(replaced)) { // a move can hit the same millisecond
+                OptionalLong due = values.containsKey(key) ? OptionalLong.of(dueOf(value)) : OptionalLong.empty();
+                changes.add(new Acknowledged(new ScheduleHistory.Change(key, value, due), acknowledged));
             }
         }
         latest.putAll(values);
@@ -190,14 +196,13 @@ final class ScheduledMails {
         return replacedInTime;
     }
 
+    /** Takes each mail as punctual: {@link MailReaders} sees the times of arrival. */
     void assertEachOnce(Collection<String> delivered) {
-        Set<String> seen = new HashSet<>();
-        Set<String> expected = expected();
-        assertNone("repeated", delivered.stream().filter(value -> !seen.add(value)));
-        assertNone("missing", expected.stream().filter(value -> !seen.contains(value)));
-        assertNone(
-                "delivered in spite of a move or a cancellation",
-                seen.stream().filter(value -> !expected.contains(value) && !replacedLate.contains(value)));
+        ScheduleHistory history = new ScheduleHistory();
+        changes.forEach(each -> history.answered(each.change, ScheduleHistory.Answer.ACKNOWLEDGED, each.at));
+        delivered.forEach(value -> history.delivered(value, dueOf(value)));
+        assertNone("missing", history.missing(Long.MAX_VALUE).stream().map(ScheduleHistory.Change::value));
+        assertNone("wrong", history.violations(0).stream());
     }
 
     static void assertNone(String fault, Stream<String> mails) {

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.distribution.WallClocks;
 import io.gokafka.distribution.kafka.ScheduledMails.Client;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

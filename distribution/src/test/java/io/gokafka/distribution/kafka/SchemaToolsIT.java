@@ -12,7 +12,7 @@ import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.schema.WireFormat;
 import io.gokafka.client.Schemas;
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

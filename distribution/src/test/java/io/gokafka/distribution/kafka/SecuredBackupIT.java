@@ -13,7 +13,7 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
+import io.gokafka.kit.process.Image;
 import io.gokafka.tck.objects.SeaweedFs;
 import java.nio.file.Files;
 import java.nio.file.Path;

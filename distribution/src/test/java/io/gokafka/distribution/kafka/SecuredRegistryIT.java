@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

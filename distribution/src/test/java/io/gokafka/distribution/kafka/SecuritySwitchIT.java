@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
-import io.gokafka.distribution.Image;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ class SecuritySwitchIT {
         assertEquals(0, Image.built().run(directory, Map.of(), "secure", "init").exit());
         Path properties = directory.resolve("secure/client.properties");
         try (TestCluster cluster = TestCluster.ofThree(directory)) {
-            int[] securePorts = TestCluster.freePorts();
+            int[] securePorts = Ports.next(4);
             Kafka plain = new Kafka(KafkaCluster.bootstrap(cluster), Optional.empty());
             Kafka secured = SecureCluster.clients("127.0.0.1:" + securePorts[0], properties, Map.of());
             try (SteadyProducer load = new SteadyProducer(plain, plain.topic(3))) {

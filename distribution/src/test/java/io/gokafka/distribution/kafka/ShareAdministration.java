@@ -1,6 +1,6 @@
 package io.gokafka.distribution.kafka;
 
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import com.nimbusds.jose.util.JSONObjectUtils;
 import com.sun.net.httpserver.HttpServer;
 import io.gokafka.cli.InProcessCommand;
 import io.gokafka.client.ClientConfig;
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

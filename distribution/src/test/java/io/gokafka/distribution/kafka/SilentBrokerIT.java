@@ -8,7 +8,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceSettings;
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.transport.kafka.source.KafkaSourceProvider;
 import java.nio.file.Path;
 import java.util.List;

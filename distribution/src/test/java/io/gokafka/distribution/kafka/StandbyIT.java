@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.gokafka.distribution.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Await;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.SmallDisk;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.objects.SeaweedFs;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;

@@ -1,6 +1,6 @@
 package io.gokafka.distribution.kafka;
 
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;

@@ -12,8 +12,6 @@ record AddedPartitions() implements Feature {
     @Override
     public boolean hadEffect(History history) {
         int last = history.settings().partitions - 1;
-        return JobTrace.allOf(history).stream()
-                .anyMatch(trace -> trace.job().position().partition() == last
-                        && !trace.attempts().isEmpty());
+        return history.attempts().stream().anyMatch(each -> each.partition().partition() == last);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.client.ConsumerConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.queue.QueueChecker;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -48,9 +49,9 @@ final class BacklogClients {
                 consumers.start(i % 2 == 0 ? () -> consumeWithKafka(brokers, from) : () -> consume(brokers, from));
             }
             queue.startWorkers(IntStream.range(0, WORKERS), MAX_POLL_RECORDS);
-            History history = queue.finish(TIMEOUT);
-            System.out.println(history.summary() + ", deliveries " + queue.deliveriesByClient());
-            assertEquals(List.of(), Checker.check(history).stream().limit(10).toList());
+            QueueChecker checker = queue.finish(TIMEOUT).check();
+            System.out.println(checker.summary() + ", deliveries " + queue.deliveriesByClient());
+            assertEquals(List.of(), checker.violations().stream().limit(10).toList());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.gokafka.distribution.queues;
 
+import io.gokafka.kit.queue.QueueHistory.Counters;
 import java.util.Map;
 
 /** Compaction removes jobs that wait. It begins late, so that fairness is measured on a whole backlog. */
@@ -22,6 +23,6 @@ record Compaction() implements Feature {
 
     @Override
     public boolean hadEffect(History history) {
-        return history.total(History.Counts::expired) > 0;
+        return history.total(Counters::expired) > 0;
     }
 }

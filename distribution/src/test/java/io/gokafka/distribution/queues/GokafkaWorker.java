@@ -1,9 +1,9 @@
 package io.gokafka.distribution.queues;
 
-import io.gokafka.client.Delivery;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.QueueConfig;
 import io.gokafka.client.QueueConsumer;
+import io.gokafka.kit.queue.Delivery;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -23,23 +23,24 @@ final class GokafkaWorker implements Worker {
     }
 
     @Override
-    public List<Attempt> poll() {
-        List<CompletableFuture<Attempt>> answers = consumer.receive(maxRecords, Brokers.POLL).stream()
+    public List<Delivery> poll() {
+        List<CompletableFuture<Delivery>> answers = consumer.receive(maxRecords, Brokers.POLL).stream()
                 .map(this::acknowledge)
                 .toList();
         return answers.stream().map(CompletableFuture::join).toList();
     }
 
-    private CompletableFuture<Attempt> acknowledge(Delivery delivery) {
-        Attempt attempt =
-                handler.handle(Objects.requireNonNull(delivery.record().value()), delivery.count());
+    private CompletableFuture<Delivery> acknowledge(io.gokafka.client.Delivery delivery) {
+        var record = delivery.record();
+        Delivery attempt = handler.handle(
+                record.topicPartition(), record.offset(), Objects.requireNonNull(record.value()), delivery.count());
         var answer = switch (attempt.type()) {
             case ACCEPT -> delivery.accept();
             case RELEASE -> delivery.release();
             case REJECT -> delivery.reject();
-            case RENEW -> delivery.renew();
+            default -> throw new AssertionError("no worker answers with " + attempt.type());
         };
-        return answer.thenApply(receipt -> attempt.answered(receipt.isConfirmed(), System.currentTimeMillis()));
+        return answer.thenApply(receipt -> Handler.answered(attempt, receipt.isConfirmed()));
     }
 
     @Override

@@ -1,9 +1,17 @@
 package io.gokafka.distribution.queues;
 
+import io.gokafka.kit.queue.Delivery;
+import io.gokafka.kit.queue.QueueChecker;
+import io.gokafka.kit.queue.QueueHistory;
+import io.gokafka.kit.queue.QueueHistory.Counters;
+import io.gokafka.kit.queue.QueueHistory.Share;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * What the clients of one queue saw, up to the moment at which the queue was empty.
@@ -16,38 +24,47 @@ record History(
         Settings settings,
         UUID topicId,
         List<Job> jobs,
-        List<Attempt> attempts,
+        List<Delivery> attempts,
         List<Letter> letters,
         Set<Integer> removed,
         Set<Integer> tiered,
-        List<Counts> counts,
+        List<Counters> counts,
         List<Share> shares) {
-    /** The brokers' figures of one partition. */
-    record Counts(int partition, long endOffset, long dead, long dropped, long expired, long leaderChanges) {}
-
-    /** How many deliveries a lone worker got from a partition, while all partitions had a backlog. */
-    record Share(int partition, String leader, long deliveries) {}
 
     boolean isOfDeletedTopic(Job job) {
         return !job.position().topicId().equals(topicId);
     }
 
-    long total(ToLongFunction<Counts> figure) {
+    long total(ToLongFunction<Counters> figure) {
         return counts.stream().mapToLong(figure).sum();
     }
 
-    String summary() {
-        return "%d jobs, %d aborted, %d deliveries, %d unconfirmed, %d accepted, %d letters, %d dropped, %d expired"
-                .formatted(
-                        jobs.size(),
-                        jobs.stream().filter(Job::aborted).count(),
-                        attempts.size(),
-                        attempts.stream()
-                                .filter(attempt -> !attempt.confirmed())
-                                .count(),
-                        attempts.stream().filter(Attempt::isConfirmedAccept).count(),
-                        letters.size(),
-                        total(Counts::dropped),
-                        total(Counts::expired));
+    QueueChecker check() {
+        Map<Job.Position, String> ids =
+                jobs.stream().collect(Collectors.toMap(Job::position, job -> Integer.toString(job.id())));
+        List<QueueHistory.Letter> ofJobs = letters.stream()
+                .map(each -> new QueueHistory.Letter(
+                        ids.getOrDefault(each.origin(), each.origin().toString()),
+                        each.copyOf().map(Object::toString)))
+                .toList();
+        return new QueueChecker(new QueueHistory(
+                settings.promised(),
+                Set.of(),
+                jobs.stream().map(this::withFate).toList(),
+                attempts,
+                ofJobs,
+                counts,
+                shares));
+    }
+
+    private QueueHistory.Job withFate(Job job) {
+        return new QueueHistory.Job(
+                Integer.toString(job.id()),
+                job.position().partition(),
+                job.position().offset(),
+                TimeUnit.MILLISECONDS.toNanos(job.sentMillis()),
+                job.aborted(),
+                removed.contains(job.id()),
+                isOfDeletedTopic(job));
     }
 }

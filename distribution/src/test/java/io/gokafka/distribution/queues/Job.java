@@ -1,6 +1,7 @@
 package io.gokafka.distribution.queues;
 
 import io.gokafka.api.schema.WireFormat;
+import io.gokafka.kit.queue.Delivery;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
@@ -20,6 +21,10 @@ record Job(int id, Position position, boolean aborted, long sentMillis) {
         return WireFormat.frame(
                 schemaId,
                 ByteBuffer.allocate(size - SCHEMA_PREFIX_BYTES).putInt(id).array());
+    }
+
+    static int idOf(Delivery delivery) {
+        return Integer.parseInt(delivery.job());
     }
 
     static int idOf(byte[] value) {

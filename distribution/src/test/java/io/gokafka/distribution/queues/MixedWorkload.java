@@ -1,6 +1,6 @@
 package io.gokafka.distribution.queues;
 
-import io.gokafka.distribution.Await;
+import io.gokafka.tck.consensus.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

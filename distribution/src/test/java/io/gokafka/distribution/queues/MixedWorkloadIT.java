@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.queue.QueueChecker;
+import io.gokafka.kit.queue.QueueHistory.Share;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,10 +99,11 @@ final class MixedWorkloadIT {
         List<String> violations = new ArrayList<>();
         for (MixedWorkload.Result result : results) {
             History history = result.history();
+            QueueChecker checker = history.check();
             String queue = "seed " + seed + ", " + history.settings().name + ": ";
-            System.out.println(queue + history.summary() + ", shares "
-                    + history.shares().stream().map(History.Share::deliveries).toList());
-            Checker.check(history).stream()
+            System.out.println(queue + checker.summary() + ", shares "
+                    + history.shares().stream().map(Share::deliveries).toList());
+            checker.violations().stream()
                     .limit(MAX_VIOLATIONS_SHOWN)
                     .forEach(violation -> violations.add(queue + violation));
         }

@@ -1,5 +1,7 @@
 package io.gokafka.distribution.queues;
 
+import io.gokafka.kit.queue.QueueHistory.Counters;
+
 /** Retention deletes jobs that wait, and then races the workers. It begins late, so that fairness is measured on a whole backlog. */
 record Retention() implements Feature {
     @Override
@@ -16,6 +18,6 @@ record Retention() implements Feature {
 
     @Override
     public boolean hadEffect(History history) {
-        return history.total(History.Counts::expired) > 0;
+        return history.total(Counters::expired) > 0;
     }
 }

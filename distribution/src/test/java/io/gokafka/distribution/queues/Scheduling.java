@@ -20,6 +20,6 @@ record Scheduling() implements Feature {
     @Override
     public boolean hadEffect(History history) {
         return history.attempts().stream()
-                .anyMatch(attempt -> history.settings().scheduledJobs.contains(attempt.job()));
+                .anyMatch(attempt -> history.settings().scheduledJobs.contains(Job.idOf(attempt)));
     }
 }

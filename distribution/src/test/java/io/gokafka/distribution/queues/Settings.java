@@ -1,5 +1,6 @@
 package io.gokafka.distribution.queues;
 
+import io.gokafka.kit.queue.QueueSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class Settings {
     final Map<String, String> group = new HashMap<>(Map.of(
             "share.auto.offset.reset", "earliest",
             "share.retry.backoff.ms", "50",
-            "share.delivery.count.limit", Integer.toString(Attempt.DELIVERY_LIMIT)));
+            "share.delivery.count.limit", "4"));
 
     /** Two on each of three brokers, so that partitions compete within a share session. */
     int partitions = 6;
@@ -44,15 +45,15 @@ final class Settings {
         return name + ".later";
     }
 
+    QueueSettings promised() {
+        return new QueueSettings(group, topic);
+    }
+
     long delayMillis() {
-        return Long.parseLong(topic.getOrDefault(DELAY, "0"));
+        return promised().delay().toMillis();
     }
 
     boolean hasLetters() {
-        return group.containsKey(LETTER_TOPIC);
-    }
-
-    boolean hasCopies() {
-        return Boolean.parseBoolean(group.get(COPIES));
+        return promised().hasLetters();
     }
 }

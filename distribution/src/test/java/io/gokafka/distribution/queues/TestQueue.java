@@ -9,7 +9,10 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.distribution.Await;
+import io.gokafka.kit.queue.Delivery;
+import io.gokafka.kit.queue.QueueHistory.Counters;
+import io.gokafka.kit.queue.QueueHistory.Share;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,8 +43,8 @@ final class TestQueue implements AutoCloseable {
     private final Handler handler;
     private final JobWriter writer;
     private final Tasks workers = new Tasks();
-    private final Collection<Attempt> attempts = new ConcurrentLinkedQueue<>();
-    private final List<History.Share> shares = new ArrayList<>();
+    private final Collection<Delivery> attempts = new ConcurrentLinkedQueue<>();
+    private final List<Share> shares = new ArrayList<>();
     private final Set<Integer> tiered = new HashSet<>();
     private final Map<String, Integer> deliveriesByClient = new ConcurrentHashMap<>();
     private UUID topicId = new UUID(0, 0);
@@ -123,7 +126,7 @@ final class TestQueue implements AutoCloseable {
 
     /** Keeps writing, because only a new batch closes a segment. */
     void writeUntilAWaitingJobIsRemoved() {
-        Set<Integer> delivered = attempts.stream().map(Attempt::job).collect(Collectors.toSet());
+        Set<Integer> delivered = attempts.stream().map(Job::idOf).collect(Collectors.toSet());
         Await.until(name + " removes a job that waits", Brokers.TIMEOUT, () -> {
             assertDoesNotThrow(() -> write(1));
             return removedJobs().anyMatch(job -> !job.aborted() && !delivered.contains(job.id()));
@@ -131,7 +134,7 @@ final class TestQueue implements AutoCloseable {
     }
 
     void awaitAWaitingJobThatOnlyTheStoreHas() {
-        Set<Integer> delivered = attempts.stream().map(Attempt::job).collect(Collectors.toSet());
+        Set<Integer> delivered = attempts.stream().map(Job::idOf).collect(Collectors.toSet());
         Await.until(name + " has a waiting job that only the store has", Brokers.TIMEOUT, () -> {
             for (DescribeTiering.Partition partition :
                     client.tiering().describe(name).partitions()) {
@@ -160,14 +163,13 @@ final class TestQueue implements AutoCloseable {
             });
         }
         Map<Integer, Long> deliveries = attempts.stream()
-                .collect(Collectors.groupingBy(
-                        attempt -> jobs.get(attempt.job()).position().partition(), Collectors.counting()));
+                .collect(Collectors.groupingBy(attempt -> attempt.partition().partition(), Collectors.counting()));
         List<Metadata.Partition> after = partitions();
         for (int i = 0; i < before.size(); i++) {
             Optional<BrokerId> leader = before.get(i).leader();
             // A partition misses turns during an election.
             if (leader.isPresent() && before.get(i).term() == after.get(i).term()) {
-                shares.add(new History.Share(i, leader.get().value(), deliveries.getOrDefault(i, 0L)));
+                shares.add(new Share(i, leader.get().value(), deliveries.getOrDefault(i, 0L)));
             }
         }
     }
@@ -182,7 +184,7 @@ final class TestQueue implements AutoCloseable {
                 ? new KafkaWorker(brokers, name, handler, maxRecords)
                 : new GokafkaWorker(brokers, name, handler, maxRecords)) {
             while (goesOn.getAsBoolean()) {
-                List<Attempt> polled = worker.poll();
+                List<Delivery> polled = worker.poll();
                 attempts.addAll(polled);
                 deliveriesByClient.merge(worker.getClass().getSimpleName(), polled.size(), Integer::sum);
             }
@@ -203,14 +205,8 @@ final class TestQueue implements AutoCloseable {
         workers.close();
         List<QueueFigures> figures = awaitEmpty(timeout);
         List<Metadata.Partition> partitions = partitions();
-        List<History.Counts> counts = figures.stream()
-                .map(each -> new History.Counts(
-                        each.partition(),
-                        each.startOffset(),
-                        each.dead(),
-                        each.dropped(),
-                        each.expired(),
-                        partitions.get(each.partition()).term() - 1))
+        List<Counters> counts = figures.stream()
+                .map(each -> Counters.of(each, partitions.get(each.partition()).term()))
                 .toList();
         List<Letter> letters = new ArrayList<>();
         if (settings.hasLetters()) {

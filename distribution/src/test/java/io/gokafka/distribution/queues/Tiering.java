@@ -16,6 +16,6 @@ record Tiering() implements Feature {
 
     @Override
     public boolean hadEffect(History history) {
-        return history.attempts().stream().anyMatch(attempt -> history.tiered().contains(attempt.job()));
+        return history.attempts().stream().anyMatch(attempt -> history.tiered().contains(Job.idOf(attempt)));
     }
 }

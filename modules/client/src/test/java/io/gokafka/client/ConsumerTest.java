@@ -9,6 +9,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.fake.FakeCluster;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
@@ -154,7 +155,7 @@ class ConsumerTest {
         try (Consumer consumer = client.consumer(earliest())) {
             consumer.assign(List.of(T0));
             assertEquals(values(0, 5), read(consumer, 5));
-            Eventually.holds("position is behind the control batch", () -> {
+            Await.until("position is behind the control batch", () -> {
                 consumer.poll(Duration.ofMillis(5));
                 return consumer.position(T0) == 6;
             });
@@ -173,7 +174,7 @@ class ConsumerTest {
         try (Consumer consumer = client.consumer(earliest().withFetchBytes(4096, 1024))) {
             consumer.assign(List.of(T0));
             assertEquals(values(0, 8), read(consumer, 8));
-            Eventually.holds("the position is behind the hole at the end", () -> {
+            Await.until("the position is behind the hole at the end", () -> {
                 consumer.poll(Duration.ofMillis(5));
                 return consumer.position(T0) == 10_018;
             });
@@ -285,7 +286,7 @@ class ConsumerTest {
             read(consumer, 30);
             for (int i = 0; i < 3; i++) {
                 cluster.groups().forgetOffsets("g");
-                Eventually.holds("it is committed", () -> {
+                Await.until("it is committed", () -> {
                     consumer.poll(Duration.ofMillis(1));
                     return cluster.groups().committed("g", T0) == 30;
                 });
@@ -350,7 +351,7 @@ class ConsumerTest {
             consumer.assign(List.of(T0));
             CompletableFuture<List<ConsumerRecord>> other =
                     CompletableFuture.supplyAsync(() -> pollOnceAllowed(consumer));
-            Eventually.holds("the other thread polls", () -> isRefused(consumer));
+            Await.until("the other thread polls", () -> isRefused(consumer));
             consumer.wakeup();
             try {
                 other.join();

@@ -9,6 +9,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.fake.FakeCluster;
 import io.gokafka.client.fake.Fault;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,7 +88,7 @@ class GroupConsumerTest {
     }
 
     private void pollUntilShared(int each, Consumer... members) {
-        Eventually.holds("each has " + each + " partitions", () -> {
+        Await.until("each has " + each + " partitions", () -> {
             for (Consumer member : members) {
                 pollOnce(member);
             }
@@ -96,7 +97,7 @@ class GroupConsumerTest {
     }
 
     private void pollUntilSeen(int count, Consumer... members) {
-        Eventually.holds("all records are seen", () -> {
+        Await.until("all records are seen", () -> {
             for (Consumer member : members) {
                 pollOnce(member);
             }
@@ -147,7 +148,7 @@ class GroupConsumerTest {
         try (Consumer consumer = member(true)) {
             pollUntilSeen(40, consumer);
             cluster.groups().expire("g", cluster.groups().members("g").getFirst());
-            Eventually.holds("it has joined again", () -> {
+            Await.until("it has joined again", () -> {
                 pollOnce(consumer);
                 return calls.size() == 3 && consumer.assignment().size() == 4;
             });
@@ -191,7 +192,7 @@ class GroupConsumerTest {
         });
         // The search for the coordinator waits with a timeout.
         Set<Thread.State> ends = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING, Thread.State.TERMINATED);
-        Eventually.holds("it waits for an answer, or has not waited", () -> ends.contains(closer.getState()));
+        Await.until("it waits for an answer, or has not waited", () -> ends.contains(closer.getState()));
         release.complete(Fault.NONE);
         closer.join();
         assertEquals(List.of(), cluster.groups().members("g"));

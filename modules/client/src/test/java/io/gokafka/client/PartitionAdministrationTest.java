@@ -16,6 +16,7 @@ import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.fake.FakeCluster;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,7 @@ class PartitionAdministrationTest {
                 client.consumer(ConsumerConfig.defaults().withGroup("g").withAutoCommit(false))) {
             consumer.subscribe(List.of("a"));
             consumer.poll(Duration.ofMillis(20));
-            Eventually.holds("a member", () -> cluster.groups().members("g").size() == 1);
+            Await.until("a member", () -> cluster.groups().members("g").size() == 1);
             assertEquals(
                     Set.of(PARTITION),
                     client.groups().deleteOffsets("g", Set.of(PARTITION, other)).keySet());

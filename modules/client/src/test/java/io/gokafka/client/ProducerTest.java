@@ -9,6 +9,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Acks;
 import io.gokafka.client.fake.FakeCluster;
 import io.gokafka.client.fake.Fault;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,8 +201,7 @@ class ProducerTest {
                     sent.incrementAndGet();
                 }
             });
-            Eventually.holds(
-                    "the sender waits", () -> sender.getState() == Thread.State.TIMED_WAITING && sent.get() > 5);
+            Await.until("the sender waits", () -> sender.getState() == Thread.State.TIMED_WAITING && sent.get() > 5);
             assertTrue(sent.get() <= 20, "sent " + sent);
             release.countDown();
             sender.join();

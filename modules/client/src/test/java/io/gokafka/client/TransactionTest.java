@@ -10,6 +10,7 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.fake.FakeCluster;
 import io.gokafka.client.fake.Fault;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -252,9 +253,9 @@ class TransactionTest {
             producer.send(ProducerRecord.of("letters", "b").withPartition(1)).join();
             first.subscribe(List.of("letters"));
             List<ConsumerRecord> read = new ArrayList<>();
-            Eventually.holds("both are read", () -> read.addAll(first.poll(Duration.ofMillis(5))) && read.size() == 2);
+            Await.until("both are read", () -> read.addAll(first.poll(Duration.ofMillis(5))) && read.size() == 2);
             second.subscribe(List.of("letters"));
-            Eventually.holds("one partition is given up", () -> {
+            Await.until("one partition is given up", () -> {
                 second.poll(Duration.ofMillis(5));
                 return first.poll(Duration.ofMillis(5)).isEmpty()
                         && first.assignment().size() == 1;
@@ -329,7 +330,7 @@ class TransactionTest {
         List<String> values = new ArrayList<>();
         try (Consumer consumer = client.consumer(reading().withGroup("another"))) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
-            Eventually.holds("all are read", () -> {
+            Await.until("all are read", () -> {
                 consumer.poll(Duration.ofMillis(20)).forEach(r -> values.add(String.valueOf(r.valueText())));
                 return values.size() >= count;
             });

@@ -28,6 +28,7 @@ import io.gokafka.harness.workload.Run;
 import io.gokafka.harness.workload.TopicProbe;
 import io.gokafka.harness.workload.WorkloadPlan;
 import io.gokafka.harness.workload.WritableProbe;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

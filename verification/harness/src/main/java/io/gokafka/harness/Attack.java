@@ -233,10 +233,9 @@ final class Attack {
             aftermath.awaitTopics();
             aftermath.awaitGroups(plan);
         }
-        boolean clocksAgree = evidence.schedule().items().stream()
-                .noneMatch(item -> item.fault().name().equals("clock-jump"));
+
         reminders
-                .audit(Long.MAX_VALUE, clocksAgree)
+                .audit(Long.MAX_VALUE, evidence.clocksAgree())
                 .forEach(wrong -> run.problems().wrong("reminders", wrong));
         progress.accept("attack: " + reminders);
     }

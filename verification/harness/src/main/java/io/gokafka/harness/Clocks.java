@@ -1,5 +1,6 @@
 package io.gokafka.harness;
 
+import io.gokafka.kit.process.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -54,4 +54,9 @@ record Evidence(long seed, Schedule schedule, List<Fault> faults, History histor
             Folders.delete(folder.resolve(name));
         }
     }
+
+    /** Whether no fault of the run moves a wall clock. */
+    boolean clocksAgree() {
+        return schedule().items().stream().noneMatch(item -> item.fault().name().equals("clock-jump"));
+    }
 }

@@ -5,6 +5,7 @@ import io.gokafka.harness.history.History;
 import io.gokafka.harness.history.History.Place;
 import io.gokafka.harness.workload.Ledger;
 import io.gokafka.harness.workload.WorkloadPlan;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -69,7 +69,7 @@ final class Outages {
             try (Workloads probes = Workloads.of(run, WorkloadPlan.draw(1, settings), settings);
                     Scout scout = new Scout(cluster)) {
                 probes.start();
-                Await.pause(REST_MILLIS);
+                Sleep.millis(REST_MILLIS);
                 measure(cluster, new Links(network), scout, run, probes);
             }
         }
@@ -84,19 +84,19 @@ final class Outages {
     private void measure(Cluster cluster, Links links, Scout scout, Run run, Workloads probes) throws IOException {
         series("SIGKILL of the leader", scout, run, probes, leader -> {
             leader.kill();
-            Await.pause(HELD_MILLIS);
+            Sleep.millis(HELD_MILLIS);
             return () -> back(cluster, leader);
         });
         series("network cut of the leader from the other brokers", scout, run, probes, leader -> {
             List<Restriction> cut = cutOff(cluster, leader);
             links.add(cut);
-            Await.pause(HELD_MILLIS);
+            Sleep.millis(HELD_MILLIS);
             return () -> links.remove(cut);
         });
         series("restart of the leader in good order", scout, run, probes, leader -> {
             leader.stop();
             back(cluster, leader);
-            Await.pause(HELD_MILLIS);
+            Sleep.millis(HELD_MILLIS);
             return () -> {};
         });
     }
@@ -132,7 +132,7 @@ final class Outages {
                 millis.computeIfAbsent(protocol, _ -> new ArrayList<>()).add(longest);
             }
             cure.run();
-            Await.pause(REST_MILLIS);
+            Sleep.millis(REST_MILLIS);
         }
         millis.forEach((protocol, all) -> out.accept(summary(what, protocol, all)));
     }

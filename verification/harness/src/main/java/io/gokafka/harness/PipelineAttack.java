@@ -12,6 +12,7 @@ import io.gokafka.harness.workload.ClientLogs;
 import io.gokafka.harness.workload.WorkloadSettings;
 import io.gokafka.pipeline.Text;
 import io.gokafka.pipeline.Topics;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,7 +148,7 @@ final class PipelineAttack {
             }
             driver.revive();
             applications.revive();
-            Await.pause(LOOK_MILLIS);
+            Sleep.millis(LOOK_MILLIS);
             var _ = reader.catchUp();
         }
     }

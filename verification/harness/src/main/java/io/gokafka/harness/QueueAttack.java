@@ -1,23 +1,33 @@
 package io.gokafka.harness;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.harness.check.QueueRules;
-import io.gokafka.harness.check.QueueRules.Delivery;
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.harness.cluster.Credentials;
 import io.gokafka.harness.cluster.Node;
 import io.gokafka.harness.fault.Driver;
 import io.gokafka.harness.fault.World;
 import io.gokafka.harness.history.Event;
 import io.gokafka.harness.workload.Queues;
 import io.gokafka.harness.workload.Run;
+import io.gokafka.kit.queue.Delivery;
+import io.gokafka.kit.queue.QueueChecker;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.AcknowledgeType;
 
-/** A run with the workers of a share group as the clients. First measures how long the workers pause after a leader's death. For one thread. */
+/**
+ * A run with the workers of a share group as the clients. First measures how long the workers pause after a leader's
+ * death. For one thread.
+ *
+ * <p>Before the faults, the run kills the leader of each of the three partitions in turn. The result line gives the
+ * pause after each death: the longest time in which one partition had no confirmed accept. The pause includes the time
+ * that Kafka's clients need to find the new leader. A long pause does not fail the run.
+ */
 final class QueueAttack {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -56,8 +66,7 @@ final class QueueAttack {
             run.setCalm(false);
             driver.run(evidence.schedule(), options.duration.toMillis(), () -> run.setCalm(true));
             awaitAccepts(queues, "after the last fault");
-            Queues.Logs logs = queues.finish();
-            judge(queues.deliveries(), logs);
+            judge(queues);
         } catch (IOException | RuntimeException e) {
             wrong.add("the run could not be brought to its end: " + e + ", because of " + e.getCause());
         }
@@ -70,8 +79,8 @@ final class QueueAttack {
         Await.until("workers go on in all partitions " + when, PATIENCE, () -> {
             driver.revive();
             return queues.deliveries().stream()
-                    .filter(each -> each.receivedAt() > since && each.isConfirmed(AcknowledgeType.ACCEPT))
-                    .map(each -> each.job().partition())
+                    .filter(each -> each.fetch().answeredAt() > since && each.isConfirmed(AcknowledgeType.ACCEPT))
+                    .map(Delivery::partition)
                     .collect(Collectors.toSet())
                     .containsAll(Queues.JOBS);
         });
@@ -79,11 +88,11 @@ final class QueueAttack {
 
     /** The pause is the longest time without a confirmed accept in any one partition: the dead broker may also have stored the group's state. */
     private void measurePause(Queues queues, Node leader) throws IOException {
-        Await.pause(WATCH.toMillis());
+        Sleep.millis(WATCH.toMillis());
         long killedAt = run.history().now();
         run.history().add(new Event.Fault(killedAt, "faults", "SIGKILL of " + leader.id() + ", to measure the pause"));
         leader.kill();
-        Await.pause(WATCH.toMillis());
+        Sleep.millis(WATCH.toMillis());
         awaitAccepts(queues, "after a leader's death");
         List<Delivery> deliveries = queues.deliveries();
         pauseMillis.add(Queues.JOBS.stream()
@@ -96,8 +105,8 @@ final class QueueAttack {
 
     private static Duration longestPause(List<Delivery> deliveries, TopicPartition partition, long since) {
         long[] accepts = deliveries.stream()
-                .filter(each -> each.job().partition().equals(partition) && each.isConfirmed(AcknowledgeType.ACCEPT))
-                .mapToLong(Delivery::confirmedAt)
+                .filter(each -> each.partition().equals(partition) && each.isConfirmed(AcknowledgeType.ACCEPT))
+                .mapToLong(Delivery::answeredAt)
                 .filter(at -> at > since)
                 .sorted()
                 .toArray();
@@ -108,18 +117,13 @@ final class QueueAttack {
         return Duration.ofNanos(longest);
     }
 
-    private void judge(List<Delivery> deliveries, Queues.Logs logs) {
-        QueueRules rules = new QueueRules(deliveries, logs.jobs(), logs.deadLetters());
-        wrong.addAll(rules.violations());
-        statistics = "%d records, %d deliveries (%d in a known term), %d confirmed accepts, %d dead letters"
-                .formatted(
-                        logs.jobs().size(),
-                        deliveries.size(),
-                        rules.inOneTerm(),
-                        deliveries.stream()
-                                .filter(each -> each.isConfirmed(AcknowledgeType.ACCEPT))
-                                .count(),
-                        logs.deadLetters().size());
+    private void judge(Queues queues) throws InterruptedException {
+        try (GokafkaClient client = GokafkaClient.connect(
+                Credentials.config(String.join(",", world.cluster().grpc())))) {
+            QueueChecker checker = new QueueChecker(queues.finish(client, evidence.clocksAgree()));
+            checker.violations().forEach(each -> wrong.add(each.toString()));
+            statistics = checker.summary();
+        }
     }
 
     private Result report() throws IOException {

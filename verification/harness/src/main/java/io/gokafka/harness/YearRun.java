@@ -13,6 +13,7 @@ import io.gokafka.harness.workload.Reminders;
 import io.gokafka.harness.year.Figure;
 import io.gokafka.harness.year.Gauges;
 import io.gokafka.harness.year.MonthlyFigures;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -194,7 +195,7 @@ final class YearRun {
                 return true;
             }
             var _ = operator.backups().create(false);
-            Await.pause(BACKUP_PAUSE.toMillis());
+            Sleep.millis(BACKUP_PAUSE.toMillis());
             return false;
         });
     }

@@ -109,7 +109,7 @@ record Trial(Peer peer, Topics topics, Consumer<String> table) {
     private void await(String what, Condition condition) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.holds()) {
-            if (!node().isAlive() || System.nanoTime() - deadline > 0) {
+            if (!node().isRunning() || System.nanoTime() - deadline > 0) {
                 throw new IOException(
                         "the wait for " + what + " has failed. The broker's last output:\n" + node().lastOutput());
             }

@@ -151,7 +151,7 @@ final class Round implements AutoCloseable {
     }
 
     private boolean isAlive(org.apache.kafka.common.Node leader) {
-        return nodeOf(leader).isAlive();
+        return nodeOf(leader).isRunning();
     }
 
     /** The process behind what clients know. */

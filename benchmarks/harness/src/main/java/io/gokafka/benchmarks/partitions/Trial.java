@@ -111,7 +111,7 @@ record Trial(Peer peer, int partitions, ObjDoubleConsumer<String> figures) {
     /** Waits until the metadata names a running leader for each partition. */
     private void awaitLeaders() throws IOException, InterruptedException {
         Set<String> running =
-                peer.nodes().stream().filter(Node::isAlive).map(Node::address).collect(Collectors.toSet());
+                peer.nodes().stream().filter(Node::isRunning).map(Node::address).collect(Collectors.toSet());
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         Map<String, Object> settings = Map.of("bootstrap.servers", String.join(",", running));
         try (var client = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {

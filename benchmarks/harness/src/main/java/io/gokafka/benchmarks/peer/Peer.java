@@ -1,8 +1,7 @@
 package io.gokafka.benchmarks.peer;
 
+import io.gokafka.kit.process.Ports;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -26,10 +23,6 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
  */
 public final class Peer implements AutoCloseable {
     private static final int START_SECONDS = 60;
-    private static final int FIRST_PORT = 20_000;
-    private static final int LAST_PORT = 32_000;
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT));
 
     /** How a kind of broker is started. */
     interface Launch {
@@ -37,7 +30,7 @@ public final class Peer implements AutoCloseable {
         void prepare(Node node) throws IOException, InterruptedException;
 
         /** The command line; {@code again} when the node has been started before. */
-        List<String> command(Node node, boolean again);
+        ProcessBuilder command(Node node, boolean again) throws IOException;
 
         /** Whether the others find the first one only when it is up. */
         boolean hasFounder();
@@ -138,25 +131,9 @@ public final class Peer implements AutoCloseable {
         List<Node> nodes = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             Path own = Files.createDirectories(directory.resolve("node" + i));
-            nodes.add(new Node(Integer.toString(i), own, freeAddress(), freeAddress()));
+            nodes.add(new Node(Integer.toString(i), own, Ports.nextAddress(), Ports.nextAddress()));
         }
         return nodes;
-    }
-
-    /**
-     * Not of those ports that the kernel gives to whoever connects: one of these may be gone when a broker wants it. Nor one that
-     * was given before: its broker may not listen yet.
-     */
-    static String freeAddress() throws IOException {
-        for (int tries = 0; tries < 100; tries++) {
-            int port = NEXT_PORT.getAndUpdate(last -> last == LAST_PORT ? FIRST_PORT : last + 1);
-            try (ServerSocket free = new ServerSocket(port)) {
-                return "127.0.0.1:" + free.getLocalPort();
-            } catch (BindException taken) {
-                // another one
-            }
-        }
-        throw new IOException("no port from " + FIRST_PORT + " to " + LAST_PORT + " is free");
     }
 
     private static Peer started(Peer peer) throws IOException, InterruptedException {
@@ -179,7 +156,7 @@ public final class Peer implements AutoCloseable {
     /** Starts what does not run, again; does not wait for it. */
     public void startAgain() throws IOException {
         for (Node node : nodes) {
-            if (!node.isAlive()) {
+            if (!node.isRunning()) {
                 node.start(launch.command(node, true));
             }
         }
@@ -198,7 +175,7 @@ public final class Peer implements AutoCloseable {
         try (Admin admin = Admin.create(impatient)) {
             while (!isComplete(admin, count)) {
                 for (Node node : nodes.subList(0, count)) {
-                    if (!node.isAlive()) {
+                    if (!node.isRunning()) {
                         throw new IOException(
                                 "broker " + node.id() + " of " + name + " has ended:\n" + node.lastOutput());
                     }

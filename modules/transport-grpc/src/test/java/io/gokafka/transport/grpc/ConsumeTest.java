@@ -15,6 +15,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.transport.grpc.proto.ConsumeFormat;
 import io.gokafka.transport.grpc.proto.ConsumeRequest;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
@@ -130,7 +131,7 @@ final class ConsumeTest {
         });
         context.cancel(null);
         log.append(batch("c"));
-        GrpcWorld.await("nothing is open", () -> log.openSlices.get() == 0);
+        Await.until("nothing is open", () -> log.openSlices.get() == 0);
     }
 
     @Test
@@ -140,7 +141,7 @@ final class ConsumeTest {
         context.run(() -> {
             Iterator<ConsumeResponse> messages =
                     consume(request().setEdge(Edge.EDGE_LATEST).setFollow(true));
-            GrpcWorld.await("it waits", () -> log.fetches.get() == 1);
+            Await.until("it waits", () -> log.fetches.get() == 1);
             log.append(batch("b"));
             assertEquals("b", value(messages.next()));
         });
@@ -167,7 +168,7 @@ final class ConsumeTest {
     /** The number of polls once it does not change any more. */
     private int settled() {
         long[] last = {-1, System.nanoTime()};
-        GrpcWorld.await("polls stop", () -> {
+        Await.until("polls stop", () -> {
             int now = log.fetches.get();
             if (now != last[0]) {
                 last[0] = now;
@@ -197,7 +198,7 @@ final class ConsumeTest {
     @Test
     void stoppingServerEndsTheStreamAsUnavailable() throws Exception {
         Iterator<ConsumeResponse> messages = consume(request().setFollow(true));
-        GrpcWorld.await("it waits", () -> log.fetches.get() == 1);
+        Await.until("it waits", () -> log.fetches.get() == 1);
         Thread.ofVirtual().start(world.transport::close);
         StatusRuntimeException e = assertThrows(StatusRuntimeException.class, messages::next);
         assertEquals(

@@ -12,8 +12,6 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** A server with a scripted broker, and a plain gRPC channel to it, as a program in another language would have. */
 final class GrpcWorld implements AutoCloseable {
@@ -44,16 +42,6 @@ final class GrpcWorld implements AutoCloseable {
 
     HostPort address() {
         return transport.boundAddress();
-    }
-
-    static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 20_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("it did not come about that " + what);
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
@@ -158,8 +159,7 @@ final class GuardedGrpcPortTest {
         for (int i = 0; i <= 64; i++) {
             assertThrows(CompletionException.class, () -> ask(guesser, topics(1)));
         }
-        GrpcWorld.await(
-                "the connection is closed", () -> world.refusals.toString().contains("more than 64 of its calls"));
+        Await.until("the connection is closed", () -> world.refusals.toString().contains("more than 64 of its calls"));
     }
 
     @Test

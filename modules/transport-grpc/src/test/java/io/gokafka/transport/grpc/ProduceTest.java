@@ -17,6 +17,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.transport.grpc.proto.Header;
 import io.gokafka.transport.grpc.proto.LogGrpc;
 import io.gokafka.transport.grpc.proto.NewRecord;
@@ -115,7 +116,7 @@ final class ProduceTest {
     void brokenStreamLeavesWhatWasSentIndeterminate() {
         world.broker.answersWith(_ -> new CompletableFuture<>());
         CompletableFuture<Produce.Result> sent = submit(client.broker(world.address()), ProduceRequests.of(0, 10));
-        GrpcWorld.await("it has arrived", () -> !world.broker.received().isEmpty());
+        Await.until("it has arrived", () -> !world.broker.received().isEmpty());
         world.transport.close();
         assertEquals(ErrorCode.INDETERMINATE, code(sent));
     }

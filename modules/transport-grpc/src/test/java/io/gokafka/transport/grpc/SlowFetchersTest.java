@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.transport.grpc.proto.FetchPartition;
 import io.gokafka.transport.grpc.proto.FetchRequest;
 import io.gokafka.transport.grpc.proto.FetchResponse;
@@ -63,7 +64,7 @@ final class SlowFetchersTest {
     @Test
     void answersGrowAsTheyAreTaken() {
         int first = fetch(world.channel);
-        GrpcWorld.await("a fast client gets more", () -> fetch(world.channel) > 8 * first);
+        Await.until("a fast client gets more", () -> fetch(world.channel) > 8 * first);
     }
 
     @Test
@@ -80,7 +81,7 @@ final class SlowFetchersTest {
             stopped.start(new ClientCall.Listener<>() {}, new Metadata());
             stopped.sendMessage(REQUEST);
             stopped.halfClose();
-            GrpcWorld.await("it is answered", () -> world.broker.received().size() > before);
+            Await.until("it is answered", () -> world.broker.received().size() > before);
         }
         for (int i = 0; i < 10; i++) {
             assertTrue(fetch(world.channel) > 0);

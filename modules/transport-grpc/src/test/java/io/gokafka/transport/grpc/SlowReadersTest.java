@@ -6,6 +6,7 @@ import io.gokafka.api.record.Compression;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.record.RecordCodecs;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.transport.grpc.proto.ConsumeRequest;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 import io.gokafka.transport.grpc.proto.LogGrpc;
@@ -59,12 +60,12 @@ final class SlowReadersTest {
         List<Reader> readers =
                 IntStream.range(0, READERS).mapToObj(_ -> new Reader()).toList();
         readers.forEach(reader -> LogGrpc.newStub(slow).consume(request(), reader));
-        GrpcWorld.await("each has read a message", () -> readers.stream().noneMatch(r -> r.offsets.isEmpty()));
+        Await.until("each has read a message", () -> readers.stream().noneMatch(r -> r.offsets.isEmpty()));
 
         List<Long> fast = new ArrayList<>();
         LogGrpc.newBlockingStub(world.channel).consume(request()).forEachRemaining(m -> fast.addAll(offsets(m)));
         assertEquals(ALL, fast);
-        GrpcWorld.await(
+        Await.until(
                 "less is held than half of what their batches unfold to",
                 () -> usedMemory() - before < (long) READERS * RECORDS * MEGABYTE / 2);
 

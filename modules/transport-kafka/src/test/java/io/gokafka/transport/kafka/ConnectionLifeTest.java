@@ -8,6 +8,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.transport.kafka.api.World;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -73,7 +74,7 @@ class ConnectionLifeTest {
                 assertFalse(ListenerTest.versions(second).apiKeys().isEmpty());
                 assertTrue(third.isClosedByServer());
             }
-            KafkaWorld.await("there is room again", () -> isServed(world));
+            Await.until("there is room again", () -> isServed(world));
         }
     }
 
@@ -93,11 +94,11 @@ class ConnectionLifeTest {
                 RawClient two = world.connect()) {
             world.broker.answersWith(_ -> append);
             send(one, 1, HALF_A_MEGABYTE);
-            KafkaWorld.await("it is there", () -> world.broker.received().size() == 1);
+            Await.until("it is there", () -> world.broker.received().size() == 1);
             CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> send(two, 2, HALF_A_MEGABYTE));
             try (RawClient small = world.connect()) {
                 send(small, 3, 0);
-                KafkaWorld.await(
+                Await.until(
                         "the small one is there", () -> world.broker.received().size() == 2);
             }
             assertEquals(2, world.broker.received().size());
@@ -117,7 +118,7 @@ class ConnectionLifeTest {
                 RawClient two = world.connect()) {
             world.broker.answersWith(_ -> append);
             send(one, 1, 3 << 20);
-            KafkaWorld.await("it is there", () -> world.broker.received().size() == 1);
+            Await.until("it is there", () -> world.broker.received().size() == 1);
             CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> send(two, 2, 3 << 20));
             try (RawClient small = world.connect()) {
                 assertFalse(ListenerTest.versions(small).apiKeys().isEmpty());
@@ -140,9 +141,9 @@ class ConnectionLifeTest {
                     RawClient two = world.connect()) {
                 one.send(RawClient.frame((short) 9, 1, join()));
                 two.send(RawClient.frame((short) 9, 1, join()));
-                KafkaWorld.await("both are there", () -> world.broker.received().size() == 2);
+                Await.until("both are there", () -> world.broker.received().size() == 2);
             }
-            KafkaWorld.await("nobody waits for them any more", () -> isServed(world));
+            Await.until("nobody waits for them any more", () -> isServed(world));
             assertFalse(generation.isDone(), "the group goes on");
         }
     }
@@ -165,7 +166,7 @@ class ConnectionLifeTest {
             many.topics().getFirst().setPartitions(partitions);
             one.send(RawClient.frame((short) 12, 1, many));
             two.send(RawClient.frame((short) 12, 1, many));
-            KafkaWorld.await("both wait", () -> world.broker.received().size() == 2);
+            Await.until("both wait", () -> world.broker.received().size() == 2);
             send(producer, 1, HALF_A_MEGABYTE);
             answered(producer, 1);
         }
@@ -189,7 +190,7 @@ class ConnectionLifeTest {
                 RawClient client = world.connect()) {
             world.broker.answersWith(request -> request instanceof Metadata ? asked : new CompletableFuture<>());
             client.send(RawClient.frame((short) 9, 1, new MetadataRequestData().setTopics(null)));
-            KafkaWorld.await("it is there", () -> world.broker.received().size() == 1);
+            Await.until("it is there", () -> world.broker.received().size() == 1);
             send(client, 2, 0); // is answered no more
             asked.complete(World.cutOff(Optional.empty()));
             MetadataResponseData answer = client.receive(1, ApiKeys.METADATA, (short) 9, new MetadataResponseData());
@@ -220,10 +221,10 @@ class ConnectionLifeTest {
             world.broker.answersWith(request -> request instanceof Produce ? append : never);
             send(producer, 1, 0);
             consumer.send(RawClient.frame((short) 12, 2, fetch()));
-            KafkaWorld.await("both are there", () -> world.broker.received().size() == 2);
+            Await.until("both are there", () -> world.broker.received().size() == 2);
             CompletableFuture<Void> closed = CompletableFuture.runAsync(world::close);
             assertTrue(consumer.isClosedByServer());
-            KafkaWorld.await("nobody waits for its answer", never::isCancelled);
+            Await.until("nobody waits for its answer", never::isCancelled);
             assertTrue(silent.isClosedByServer());
             assertFalse(closed.isDone(), "an append is in progress");
             append.complete(new Produce.Result(0, 0));
@@ -239,7 +240,7 @@ class ConnectionLifeTest {
         try (RawClient producer = world.connect()) {
             world.broker.answersWith(_ -> new CompletableFuture<>());
             send(producer, 1, 0);
-            KafkaWorld.await("it is there", () -> world.broker.received().size() == 1);
+            Await.until("it is there", () -> world.broker.received().size() == 1);
             world.close();
             assertTrue(producer.isClosedByServer());
         }

@@ -15,6 +15,7 @@ import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.transport.ScriptedBroker;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.server.ServerSettings;
@@ -59,8 +60,8 @@ class FuzzTest {
             }
         }
         assertFalse(world.broker.received().isEmpty());
-        KafkaWorld.await("all connections are free", this::allConnectionsAreFree);
-        KafkaWorld.await("all memory is free", this::memoryIsFree);
+        Await.until("all connections are free", this::allConnectionsAreFree);
+        Await.until("all memory is free", this::memoryIsFree);
     }
 
     /** What waits for others is given up with its client. */

@@ -31,6 +31,7 @@ import io.gokafka.api.transport.AcceptedConnection;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -221,7 +222,7 @@ class GuardedPortTest {
     }
 
     private void awaitRefusal(String words) {
-        KafkaWorld.await("the log says: " + words, () -> refusals.stream().anyMatch(why -> why.contains(words)));
+        Await.until("the log says: " + words, () -> refusals.stream().anyMatch(why -> why.contains(words)));
     }
 
     private RawClient connect() {

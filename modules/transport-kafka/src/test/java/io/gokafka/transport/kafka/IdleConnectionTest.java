@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.transport.Transport;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.transport.ScriptedBroker;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
@@ -66,7 +67,7 @@ class IdleConnectionTest {
             HeartbeatResponseData received =
                     client.receive(1, ApiKeys.HEARTBEAT, (short) 4, new HeartbeatResponseData());
             assertEquals(7, received.throttleTimeMs());
-            KafkaWorld.await("the answer is forgotten", () -> {
+            Await.until("the answer is forgotten", () -> {
                 System.gc();
                 return api.given().join().refersTo(null);
             });

@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** A running listener, and the broker behind it, which knows one topic of two partitions. */
 final class KafkaWorld implements AutoCloseable {
@@ -42,16 +40,6 @@ final class KafkaWorld implements AutoCloseable {
 
     RawClient connect() {
         return new RawClient(transport.boundAddress());
-    }
-
-    static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 20_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("waited in vain until " + what);
-            }
-            LockSupport.parkNanos(2_000_000);
-        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.transport.CountedSlice;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +95,7 @@ class ListenerTest {
         for (int i = 0; i < 5; i++) {
             client.send(RawClient.frame((short) 9, i, produce(-1, batch())));
         }
-        KafkaWorld.await("all are there", () -> world.broker.received().size() == 5);
+        Await.until("all are there", () -> world.broker.received().size() == 5);
         for (int i = 4; i >= 0; i--) {
             appends.get(i).complete(new Produce.Result(100 + i, 0));
         }
@@ -109,14 +110,14 @@ class ListenerTest {
         world.broker.answersWith(_ -> append);
         client.send(RawClient.frame((short) 9, 1, produce(-1, batch())));
         client.send(RawClient.frame((short) 12, 2, fetch(TOPIC_ID_NONE, KafkaWorld.TOPIC, 0)));
-        KafkaWorld.await("the batch is there", () -> !world.broker.received().isEmpty());
+        Await.until("the batch is there", () -> !world.broker.received().isEmpty());
         versions(world.connect());
         assertEquals(1, world.broker.received().size());
         append.completeExceptionally(new RequestException(ErrorCode.NO_LEADER, "none"));
 
         assertEquals(
                 Errors.NOT_LEADER_OR_FOLLOWER.code(), produced(1, (short) 9).errorCode());
-        KafkaWorld.await("the fetch is there", () -> world.broker.received().size() >= 2);
+        Await.until("the fetch is there", () -> world.broker.received().size() >= 2);
     }
 
     @Test
@@ -159,7 +160,7 @@ class ListenerTest {
                 first.responses().getFirst().partitions().getFirst().records();
         assertEquals(ByteBuffer.wrap(large), records.buffer());
         assertTrue(first.sessionId() > 0);
-        KafkaWorld.await("all slices are closed", () -> open.get() == 0);
+        Await.until("all slices are closed", () -> open.get() == 0);
 
         world.broker.answersWith(_ -> read(new byte[0], open));
         client.send(RawClient.frame((short) 16, 2, incremental(first.sessionId(), 1)));
@@ -206,10 +207,9 @@ class ListenerTest {
         world.broker.answersWith(_ -> never);
         try (RawClient other = world.connect()) {
             other.send(RawClient.frame((short) 12, 1, fetch(TOPIC_ID_NONE, KafkaWorld.TOPIC, 0)));
-            KafkaWorld.await(
-                    "the fetch is there", () -> !world.broker.received().isEmpty());
+            Await.until("the fetch is there", () -> !world.broker.received().isEmpty());
         }
-        KafkaWorld.await("it is given up", never::isCancelled);
+        Await.until("it is given up", never::isCancelled);
     }
 
     static final Uuid TOPIC_ID_NONE = Uuid.ZERO_UUID;

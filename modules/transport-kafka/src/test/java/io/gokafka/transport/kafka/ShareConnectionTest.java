@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.ShareFetch;
+import io.gokafka.tck.consensus.Await;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ShareFetchRequestData;
@@ -27,10 +28,9 @@ final class ShareConnectionTest {
                         (short) 2,
                         1,
                         new ShareFetchRequestData().setGroupId("workers").setMemberId("m")));
-                KafkaWorld.await(
-                        "the fetch waits", () -> !world.broker.received().isEmpty());
+                Await.until("the fetch waits", () -> !world.broker.received().isEmpty());
             }
-            KafkaWorld.await("the session is closed", closed::isDone);
+            Await.until("the session is closed", closed::isDone);
             assertTrue(waiting.isCancelled());
         }
     }

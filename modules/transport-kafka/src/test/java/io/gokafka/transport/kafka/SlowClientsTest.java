@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.Produce;
+import io.gokafka.tck.consensus.Await;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ class SlowClientsTest {
             for (int i = 0; i < 20; i++) {
                 slow.add(new SlowLink(world));
             }
-            KafkaWorld.await(
+            Await.until(
                     "all have sent enough to be known",
                     () -> slow.stream().allMatch(link -> link.sent.get() > 24 << 10));
             int correlation = 0;

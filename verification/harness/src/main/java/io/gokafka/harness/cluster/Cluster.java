@@ -1,8 +1,9 @@
 package io.gokafka.harness.cluster;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.net.Network;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -94,7 +95,7 @@ public final class Cluster implements AutoCloseable {
     public void awaitReadyBriefly(Node node) {
         long deadline = System.nanoTime() + BRIEFLY.toNanos();
         while (!node.isReady() && node.isRunning() && System.nanoTime() < deadline) {
-            Await.pause(50);
+            Sleep.millis(50);
         }
     }
 

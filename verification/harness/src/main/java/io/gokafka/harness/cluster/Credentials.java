@@ -5,7 +5,7 @@ import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.client.ClientConfig;
-import io.gokafka.harness.Shell;
+import io.gokafka.kit.process.Shell;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.gokafka.harness.cluster;
 import io.gokafka.api.LogId;
 import io.gokafka.faultydisk.PowerLoss;
 import io.gokafka.harness.Folders;
-import io.gokafka.harness.Shell;
+import io.gokafka.kit.process.Shell;
 import io.gokafka.storage.faulty.Damage;
 import java.io.IOException;
 import java.nio.file.Files;

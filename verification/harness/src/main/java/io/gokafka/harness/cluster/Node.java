@@ -8,39 +8,40 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
-import io.gokafka.harness.Await;
-import io.gokafka.harness.Shell;
 import io.gokafka.harness.net.Network;
 import io.gokafka.harness.net.Network.Place;
+import io.gokafka.kit.process.BrokerFlags;
+import io.gokafka.kit.process.BrokerProcess;
+import io.gokafka.kit.process.Image;
+import io.gokafka.kit.process.Ports;
+import io.gokafka.kit.process.ServerProcess;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** One broker: a process that is started, killed, stopped and paused. Safe for use by several threads. */
 public final class Node {
-    private static final int KILL_SECONDS = 20;
+    private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(2);
+    private static final int EXIT_BY_SIGTERM = 143;
     private static final int EXIT_BY_SIGKILL = 137;
 
     /** A broker gives itself 25 s at most, of which 10 s are for handing leadership over; the machine may be busy. */
-    private static final int STOP_SECONDS = 60;
-
-    private static final int DUMP_MILLIS = 1_000;
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
 
     private final Layout layout;
     private final Place place;
     private final String id;
     private final Disk disk;
-    private @Nullable Process process;
+    private final BrokerProcess process;
     private boolean wanted;
     private boolean paused;
     private boolean startedWhenFull;
@@ -56,6 +57,7 @@ public final class Node {
         this.place = place;
         this.id = "node" + place.number();
         this.disk = new Disk(layout, id, layout.storages().apply(place.number()));
+        this.process = new BrokerProcess(layout.log(id), place.http().advertised(), HEALTH_TIMEOUT);
     }
 
     public int number() {
@@ -86,7 +88,7 @@ public final class Node {
 
     /** Whether it runs, be it paused. */
     public synchronized boolean isRunning() {
-        return process != null && process.isAlive();
+        return process.isRunning();
     }
 
     /** Whether it runs and nothing holds it. */
@@ -101,7 +103,7 @@ public final class Node {
 
     /** Whether SIGKILL has ended the broker's last process. */
     public synchronized boolean wasKilled() {
-        return process != null && !process.isAlive() && process.exitValue() == EXIT_BY_SIGKILL;
+        return process.exitCode().orElse(0) == EXIT_BY_SIGKILL;
     }
 
     /** From now on, until that is ended, it is expected to report errors, and to end. */
@@ -208,20 +210,36 @@ public final class Node {
         startedWhenFull = disk.isFull();
         disk.prepare();
         layout.putClockOff(id, clockOffSeconds);
-        process = Launch.start(layout, place, id, disk, members);
+        process.launch(command(place, layout.data(id), members));
         paused = false;
+    }
+
+    private ProcessBuilder command(Place at, Path data, List<String> members) {
+        var listeners = new BrokerFlags.Listeners(
+                at.grpc().bind(), at.raft().bind(), at.http().bind(), at.kafka().bind());
+        BrokerFlags flags = new BrokerFlags(id, data, listeners);
+        flags.set("grpc-advertised-addr=" + at.grpc().advertised());
+        flags.set("kafka-advertised-addr=" + at.kafka().advertised());
+        flags.set("raft-advertised-addr=" + at.raft().advertised());
+        flags.add(Credentials.brokerFlags());
+        layout.settings().forEach(flags::set);
+        disk.settings().forEach(flags::set);
+        flags.join(members);
+        Map<String, String> environment = new HashMap<>(layout.environment());
+        environment.replaceAll(
+                (_, value) -> value.replace("{clock}", layout.clock(id).toString()));
+        environment.put("HARNESS_STALL", disk.stallSign().toString());
+        environment.put("HARNESS_SLOW", disk.slowSign().toString());
+        ProcessBuilder builder =
+                Image.in(layout.image()).builder(layout.directory(), environment, flags.after(List.of("server")));
+        builder.command().addAll(0, at.command());
+        return builder;
     }
 
     /** SIGKILL, and waits for the end. */
     public synchronized void kill() {
         wanted = false;
-        Process running = process;
-        if (running != null) {
-            running.destroyForcibly()
-                    .onExit()
-                    .orTimeout(KILL_SECONDS, TimeUnit.SECONDS)
-                    .join();
-        }
+        process.kill();
     }
 
     /**
@@ -230,40 +248,33 @@ public final class Node {
      * @return whether it ended in good order
      */
     public boolean stop() throws IOException {
-        Process running;
         int pausesBefore;
         synchronized (this) {
             wanted = false;
-            running = process;
             pausesBefore = pauses;
-        }
-        if (running == null || !running.isAlive()) {
-            return false;
-        }
-        resume();
-        running.destroy();
-        try {
-            if (running.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                return running.exitValue() == 0 || running.exitValue() == 143;
+            if (!isRunning()) {
+                return false;
             }
+            resume();
+        }
+        try {
+            OptionalInt exit = process.terminate(STOP_TIMEOUT);
+            if (exit.isPresent()) {
+                return exit.getAsInt() == 0 || exit.getAsInt() == EXIT_BY_SIGTERM;
+            }
+            noteHanging(pausesBefore);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        noteHanging(pausesBefore);
         kill();
         return false;
     }
 
-    /** One that another fault has paused meanwhile could not end. */
-    private void noteHanging(int pausesBefore) throws IOException {
-        synchronized (this) {
-            if (!isRunning() || pauses != pausesBefore || Thread.currentThread().isInterrupted()) {
-                return;
-            }
+    /** A broker that another fault has paused meanwhile could not end. */
+    private synchronized void noteHanging(int pausesBefore) {
+        if (isRunning() && pauses == pausesBefore) {
             hasHung = true;
-            signal("QUIT"); // its threads are in its log then
         }
-        Await.pause(DUMP_MILLIS);
     }
 
     /** Whether it ever did not end though it was told to, and nothing kept it from that. */
@@ -274,7 +285,7 @@ public final class Node {
     /** SIGSTOP. */
     public synchronized void pause() throws IOException {
         if (isRunning()) {
-            signal("STOP");
+            process.signal("STOP");
             paused = true;
             pauses++;
         }
@@ -283,16 +294,9 @@ public final class Node {
     /** SIGCONT. */
     public synchronized void resume() throws IOException {
         if (isRunning() && paused) {
-            signal("CONT");
+            process.signal("CONT");
         }
         paused = false;
-    }
-
-    private void signal(String name) throws IOException {
-        Process running = process;
-        if (running != null) {
-            Shell.run("kill", "-" + name, Long.toString(running.pid()));
-        }
     }
 
     /** Puts its wall clock off by so many seconds, over restarts too, when the run has clocks that can be. */
@@ -308,7 +312,7 @@ public final class Node {
 
     /** The id of its last process. The broker must have been started. */
     public synchronized long pid() {
-        return Objects.requireNonNull(process).pid();
+        return process.pid();
     }
 
     /** Its page of metrics, with the partitions. For a broker without TLS. */
@@ -325,26 +329,12 @@ public final class Node {
 
     /** Whether it says that it is ready. */
     public boolean isReady() {
-        return answersOk("/health/ready");
+        return process.isReady();
     }
 
     /** Whether the broker says that each of its replicas has caught up. */
     public boolean isInSync() {
-        return answersOk("/health/in-sync");
-    }
-
-    private boolean answersOk(String path) {
-        try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) URI.create("http://" + place.http().advertised() + path)
-                            .toURL()
-                            .openConnection();
-            connection.setConnectTimeout(1000);
-            connection.setReadTimeout(2000);
-            return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-        } catch (IOException e) {
-            return false; // not ready, then
-        }
+        return process.isInSync();
     }
 
     /**
@@ -363,21 +353,20 @@ public final class Node {
                         beside(place.http()))
                 : place;
         Path log = layout.directory().resolve("refused-" + id + ".txt");
-        Process refused = Launch.startOn(data, log, Launch.builder(layout, at, id, disk, List.of()));
+        Files.deleteIfExists(log);
+        ServerProcess refused = new ServerProcess(log);
+        refused.launch(command(at, data, List.of()));
         try {
-            Await.until(id + " is refused on " + data + ", see " + log, Cluster.PATIENCE, () -> !refused.isAlive());
+            Await.until(id + " is refused on " + data + ", see " + log, Cluster.PATIENCE, () -> !refused.isRunning());
         } finally {
-            refused.destroyForcibly();
+            refused.kill();
         }
         if (!Files.readString(log).contains(words)) {
             throw new IllegalStateException(log + " does not say '" + words + "'");
         }
     }
 
-    private static Network.Listener beside(Network.Listener listener) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return Network.Listener.at(
-                    new HostPort(HostPort.parse(listener.bind()).host(), free.getLocalPort()).toString());
-        }
+    private static Network.Listener beside(Network.Listener listener) {
+        return Network.Listener.at(new HostPort(HostPort.parse(listener.bind()).host(), Ports.next()).toString());
     }
 }

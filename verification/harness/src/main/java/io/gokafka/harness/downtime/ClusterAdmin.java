@@ -1,7 +1,8 @@
 package io.gokafka.harness.downtime;
 
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.cluster.Credentials;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,7 +108,7 @@ final class ClusterAdmin implements AutoCloseable {
 
     private void awaitEachPartition(String what, Predicate<TopicPartitionInfo> condition) {
         Await.until(what, TIMEOUT, () -> {
-            Await.pause(LOOK_PAUSE_MILLIS);
+            Sleep.millis(LOOK_PAUSE_MILLIS);
             return partitions().values().stream().allMatch(each -> each.leader() != null && condition.test(each));
         });
     }

@@ -2,10 +2,10 @@ package io.gokafka.harness.downtime;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.harness.Await;
 import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Credentials;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -2,10 +2,11 @@ package io.gokafka.harness.downtime;
 
 import static io.gokafka.harness.downtime.ClusterAdmin.get;
 
-import io.gokafka.harness.Await;
-import io.gokafka.harness.Shell;
 import io.gokafka.harness.net.Network;
 import io.gokafka.harness.net.Network.Place;
+import io.gokafka.kit.process.KafkaInstallation;
+import io.gokafka.kit.process.ServerProcess;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,18 +26,19 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Runs Apache Kafka with its defaults and {@code min.insync.replicas=2}. The first three brokers are also the controllers. */
 public final class KafkaBrokers implements Brokers {
-    private static final String CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk";
+
     private static final int CONTROLLERS = 3;
 
-    private final Path jars;
+    private final KafkaInstallation kafka;
     private final Path folder;
     private final Network network;
     private final Optional<Path> slowSyncLibrary;
     private final List<Place> places = new ArrayList<>();
-    private final List<Process> processes = new ArrayList<>();
+    private final List<ServerProcess> processes = new ArrayList<>();
 
     public KafkaBrokers(Path jars, Path folder, Network network, Optional<Path> slowSyncLibrary) {
-        this.jars = jars;
+        // The compiler is that of gokafka's brokers in these runs.
+        this.kafka = KafkaInstallation.asByKafkasScripts(jars, "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1");
         this.folder = folder;
         this.network = network;
         this.slowSyncLibrary = slowSyncLibrary;
@@ -49,66 +51,35 @@ public final class KafkaBrokers implements Brokers {
             places.add(network.add(broker));
         }
         for (Place place : places) {
-            Path config = Files.writeString(file(place.number(), "properties"), config(place));
-            Shell.run(
-                    "",
-                    java(
-                            place.number(),
-                            "kafka.tools.StorageTool",
-                            "format",
-                            "-t",
-                            CLUSTER_ID,
-                            "-c",
-                            config.toString()));
+            kafka.format(file(place.number(), "properties"), settings(place));
+            processes.add(new ServerProcess(file(place.number(), "log")));
         }
         for (Place place : places) {
-            processes.add(launch(place.number()));
+            launch(place.number());
         }
         awaitRunningBrokers();
         return addresses();
     }
 
-    private String config(Place place) {
-        boolean isController = place.number() <= CONTROLLERS;
-        return """
-                node.id=%d
-                process.roles=broker%s
-                listeners=PLAINTEXT://%s%s
-                controller.listener.names=CONTROLLER
-                controller.quorum.voters=%s
-                log.dirs=%s
-                min.insync.replicas=2
-                """.formatted(
-                        place.number(),
-                        isController ? ",controller" : "",
-                        place.kafka().bind(),
-                        isController ? ",CONTROLLER://" + place.raft().bind() : "",
-                        places.stream()
-                                .limit(CONTROLLERS)
-                                .map(each -> each.number() + "@" + each.raft().advertised())
-                                .collect(Collectors.joining(",")),
-                        folder.resolve("data/node" + place.number()));
+    private Map<String, String> settings(Place place) {
+        Map<Integer, String> controllers = places.stream()
+                .limit(CONTROLLERS)
+                .collect(Collectors.toMap(Place::number, each -> each.raft().advertised()));
+        Map<String, String> settings = KafkaInstallation.kraft(
+                place.number(),
+                folder.resolve("data/node" + place.number()),
+                "PLAINTEXT://" + place.kafka().bind(),
+                controllers);
+        settings.put("min.insync.replicas", "2");
+        return settings;
     }
 
-    private Process launch(int broker) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                        java(broker, "kafka.Kafka", file(broker, "properties").toString()))
-                .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(file(broker, "log").toFile()));
+    private void launch(int broker) throws IOException {
+        ProcessBuilder builder = kafka.broker(file(broker, "properties"));
+        builder.command().addAll(0, places.get(broker - 1).command());
         slowSyncLibrary.ifPresent(library -> builder.environment().put("LD_PRELOAD", library.toString()));
         builder.environment().put("HARNESS_SLOW", file(broker, "slow").toString());
-        return builder.start();
-    }
-
-    /** The heap and the collector are those of Kafka's scripts. The compiler is that of gokafka's brokers in these runs. */
-    private List<String> java(int broker, String... arguments) {
-        List<String> command = new ArrayList<>(places.get(broker - 1).command());
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx1G", "-Xms1G", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20"));
-        command.addAll(List.of("-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-cp", jars + "/*"));
-        command.addAll(List.of(arguments));
-        return command;
+        processes.get(broker - 1).launch(builder);
     }
 
     private void awaitRunningBrokers() {
@@ -141,7 +112,7 @@ public final class KafkaBrokers implements Brokers {
     @Override
     public void restart(int broker) throws IOException {
         stop(broker);
-        processes.set(broker - 1, launch(broker));
+        launch(broker);
         awaitRunningBrokers();
     }
 
@@ -190,14 +161,14 @@ public final class KafkaBrokers implements Brokers {
     }
 
     private void stop(int broker) {
-        Process process = processes.get(broker - 1);
-        process.destroy();
-        Await.until("Kafka's broker " + broker + " stops", ClusterAdmin.TIMEOUT, () -> !process.isAlive());
+        ServerProcess process = processes.get(broker - 1);
+        process.handle().destroy();
+        Await.until("Kafka's broker " + broker + " stops", ClusterAdmin.TIMEOUT, () -> !process.isRunning());
     }
 
     private List<String> addresses() {
         return places.stream()
-                .filter(place -> processes.get(place.number() - 1).isAlive())
+                .filter(place -> processes.get(place.number() - 1).isRunning())
                 .map(place -> place.kafka().advertised())
                 .toList();
     }
@@ -208,6 +179,6 @@ public final class KafkaBrokers implements Brokers {
 
     @Override
     public void close() {
-        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        processes.forEach(ServerProcess::kill);
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.harness.downtime;
 
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,7 +149,7 @@ final class TimedClients implements AutoCloseable {
         threads.add(Thread.ofPlatform().daemon().name(topic + " " + role).start(() -> {
             for (long number = 0; !isClosed; number++) {
                 try {
-                    Await.pause(pauseMillis);
+                    Sleep.millis(pauseMillis);
                     step.accept(number);
                 } catch (RuntimeException e) {
                     meter.failed(role, e);

@@ -1,11 +1,12 @@
 package io.gokafka.harness.downtime;
 
-import io.gokafka.harness.Await;
-import io.gokafka.harness.Shell;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.net.Network;
 import io.gokafka.harness.net.Restriction;
 import io.gokafka.harness.net.Restriction.BlackHole;
 import io.gokafka.harness.workload.ClientLogs;
+import io.gokafka.kit.process.Shell;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +101,7 @@ public final class Trial {
             case THIRD_FREEZE -> freezeThreeTimes(victim);
             case SLOW_DRAIN -> {
                 brokers.slowDownSyncs(victim);
-                Await.pause(SETTLE_MILLIS);
+                Sleep.millis(SETTLE_MILLIS);
                 meters().forEach(WaitMeter::openWindow);
                 drain(admin, victim);
             }
@@ -137,29 +138,29 @@ public final class Trial {
 
     private void drop(List<Restriction> packets) throws IOException {
         network.restrict(packets);
-        Await.pause(plan.duration().toMillis());
+        Sleep.millis(plan.duration().toMillis());
     }
 
     private void silence(int victim, List<Restriction> packets) throws IOException {
         network.restrict(packets);
         signal(victim, "KILL");
-        Await.pause(plan.duration().toMillis());
+        Sleep.millis(plan.duration().toMillis());
     }
 
     private void freezeThreeTimes(int victim) throws IOException {
         for (long pause : new long[] {THAWED_MILLIS, THAWED_MILLIS, SETTLE_MILLIS}) {
             meters().forEach(WaitMeter::openWindow);
             signal(victim, "STOP");
-            Await.pause(FROZEN_MILLIS);
+            Sleep.millis(FROZEN_MILLIS);
             signal(victim, "CONT");
-            Await.pause(pause);
+            Sleep.millis(pause);
         }
     }
 
     private void drain(ClusterAdmin admin, int broker) {
         brokers.drain(broker);
         admin.awaitNoLeaderOn(broker);
-        Await.pause(SETTLE_MILLIS);
+        Sleep.millis(SETTLE_MILLIS);
     }
 
     private void signal(int broker, String name) throws IOException {

@@ -1,10 +1,10 @@
 package io.gokafka.harness.fault;
 
-import io.gokafka.harness.Await;
 import io.gokafka.harness.cluster.BrokerLogs;
 import io.gokafka.harness.cluster.Disk;
 import io.gokafka.harness.cluster.Excuse;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

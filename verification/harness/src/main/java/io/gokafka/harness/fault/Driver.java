@@ -1,8 +1,9 @@
 package io.gokafka.harness.fault;
 
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.cluster.BrokerLogs;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public final class Driver {
                 begin(waiting.removeFirst());
             }
             revive();
-            Await.pause(TICK_MILLIS);
+            Sleep.millis(TICK_MILLIS);
         }
         heal();
         whenHealed.run();

@@ -1,10 +1,10 @@
 package io.gokafka.harness.fault;
 
-import io.gokafka.harness.Await;
 import io.gokafka.harness.Folders;
-import io.gokafka.harness.Shell;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.cluster.Disk;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.kit.process.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ final class Mistakes {
 
     private static void restoreSnapshot(World world, Node node) throws IOException {
         Path copy = snapshot(node);
-        Await.pause(WITNESSED_MILLIS);
+        Sleep.millis(WITNESSED_MILLIS);
         node.kill();
         node.expectRefusal(copy, "went back in time");
         Folders.delete(copy);
@@ -99,7 +99,7 @@ final class Mistakes {
         }
         Files.createFile(node.disk().stallSign());
         try {
-            Await.pause(STALL_MILLIS);
+            Sleep.millis(STALL_MILLIS);
             if (node.isReady()) {
                 throw new IllegalStateException(node.id() + " is ready with a stalled disk");
             }

@@ -1,11 +1,12 @@
 package io.gokafka.harness.fault;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Credentials;
 import io.gokafka.harness.cluster.Disk;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -69,13 +70,13 @@ final class PlannedRemoval implements Fault {
         Cluster cluster = world.cluster();
         Node spare = cluster.nodes().getLast();
         while (!spare.isReady() && !cluster.isClosed()) {
-            Await.pause(PAUSE_MILLIS);
+            Sleep.millis(PAUSE_MILLIS);
         }
         leaving.setLeaving(true);
         // With the client's own time-outs: the broker answers after up to 6 s.
         try (GokafkaClient client = GokafkaClient.connect(Credentials.config(String.join(",", cluster.grpc())))) {
             while (!cluster.isClosed() && !leaving.removeBy(client)) {
-                Await.pause(PAUSE_MILLIS);
+                Sleep.millis(PAUSE_MILLIS);
             }
         }
         if (cluster.isClosed()) {
@@ -87,7 +88,7 @@ final class PlannedRemoval implements Fault {
         leaving.setLeaving(false);
         cluster.start(leaving);
         while (!leaving.isReady() && !cluster.isClosed()) {
-            Await.pause(PAUSE_MILLIS);
+            Sleep.millis(PAUSE_MILLIS);
         }
     }
 }

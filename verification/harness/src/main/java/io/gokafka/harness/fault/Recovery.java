@@ -1,10 +1,11 @@
 package io.gokafka.harness.fault;
 
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Excuse;
 import io.gokafka.harness.cluster.Node;
 import io.gokafka.harness.workload.ClientTimes;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -26,7 +27,7 @@ final class Recovery {
     /** Returns when it has recovered. */
     static void await(Node node, Excuse excuse) throws IOException {
         Await.until(node.id() + " is ready, see " + node.log(), PATIENCE, node::isReady);
-        Await.pause(ALLOWANCE_MILLIS);
+        Sleep.millis(ALLOWANCE_MILLIS);
         excuse.end();
     }
 }

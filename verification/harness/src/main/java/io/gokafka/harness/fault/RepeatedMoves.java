@@ -6,7 +6,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.workload.TopicChurn;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class RepeatedMoves implements Fault {
                 while ((!isOver.get() || moves < LEAST_MOVES)
                         && !world.cluster().isClosed()) {
                     moves += moveOne(world, client, random) ? 1 : 0;
-                    Await.pause(PAUSE_MILLIS);
+                    Sleep.millis(PAUSE_MILLIS);
                 }
             }
         });

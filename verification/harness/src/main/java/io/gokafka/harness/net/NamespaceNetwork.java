@@ -1,10 +1,10 @@
 package io.gokafka.harness.net;
 
-import io.gokafka.harness.Shell;
 import io.gokafka.harness.net.Restriction.BlackHole;
 import io.gokafka.harness.net.Restriction.Blocked;
 import io.gokafka.harness.net.Restriction.Lossy;
 import io.gokafka.harness.net.Restriction.Slow;
+import io.gokafka.kit.process.Shell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,8 +1,8 @@
 package io.gokafka.harness.net;
 
 import io.gokafka.harness.net.proxy.Gates;
-import io.gokafka.harness.net.proxy.Ports;
 import io.gokafka.harness.net.proxy.Proxy;
+import io.gokafka.kit.process.Ports;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,6 @@ public final class ProxyNetwork implements Network {
     private static final String HOST = "127.0.0.1:";
 
     private final Gates gates = new Gates();
-    private final Ports ports = new Ports();
     private final List<Proxy> proxies = new ArrayList<>();
     private final Map<Integer, Integer> placesByRaftPort = new ConcurrentHashMap<>(); // proxies read it
 
@@ -39,9 +38,9 @@ public final class ProxyNetwork implements Network {
 
     @Override
     public Place add(int number) throws IOException {
-        int grpc = ports.next();
-        int kafka = ports.next();
-        int raft = ports.next();
+        int grpc = Ports.next();
+        int kafka = Ports.next();
+        int raft = Ports.next();
         Proxy raftProxy = open(Proxy.forRaft(raft, number, gates, this::placeOf));
         placesByRaftPort.put(raftProxy.port(), number);
         return new Place(
@@ -50,7 +49,7 @@ public final class ProxyNetwork implements Network {
                 behind(grpc, open(Proxy.forClients(grpc, number, gates))),
                 behind(kafka, open(Proxy.forClients(kafka, number, gates))),
                 behind(raft, raftProxy),
-                Listener.at(HOST + ports.next()));
+                Listener.at(HOST + Ports.next()));
     }
 
     private Proxy open(Proxy proxy) {

@@ -1,14 +1,13 @@
 package io.gokafka.harness.pipeline;
 
 import io.gokafka.harness.Folders;
-import io.gokafka.harness.Shell;
+import io.gokafka.kit.process.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The process of a Connect worker or of a Streams instance. Its settings, log and state are in a folder of its own. For one thread. */
 final class Application {
@@ -23,7 +22,7 @@ final class Application {
 
     private final Path folder;
     private final ProcessBuilder builder;
-    private @Nullable Process process;
+    private final ServerProcess process;
 
     Application(Path folder, String classPath, String mainClass, Map<String, String> settings) throws IOException {
         this.folder = Files.createDirectories(folder);
@@ -46,39 +45,32 @@ final class Application {
                         classPath,
                         mainClass,
                         SETTINGS)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+                .directory(folder.toFile());
+        process = new ServerProcess(folder.resolve("application.log"));
     }
 
     String name() {
         return folder.getFileName().toString();
     }
 
-    private Path log() {
-        return folder.resolve("application.log");
-    }
-
     /** Starts the process, unless it runs. */
     void start() throws IOException {
-        if (process == null || !process.isAlive()) {
+        if (!process.isRunning()) {
             Files.createDirectories(folder.resolve(STATE));
-            process = builder.start();
+            process.launch(builder);
         }
     }
 
     /** Sends a signal such as {@code TERM}, if the process runs. */
     void signal(String name) throws IOException {
-        if (process != null && process.isAlive()) {
-            Shell.run("kill", "-" + name, Long.toString(process.pid()));
+        if (process.isRunning()) {
+            process.signal(name);
         }
     }
 
     /** SIGKILL; returns when the process has ended. */
     void kill() {
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
-        }
+        process.kill();
     }
 
     /** Kills the process and deletes its local state. */
@@ -89,7 +81,7 @@ final class Application {
 
     /** The first line of the log with an error that no client should see. */
     List<String> errors() throws IOException {
-        try (Stream<String> lines = Files.lines(log())) {
+        try (Stream<String> lines = Files.lines(process.log())) {
             return lines.filter(line -> NEVER.stream().anyMatch(line::contains))
                     .limit(1)
                     .map(line -> name() + " logged: " + line)

@@ -1,7 +1,7 @@
 package io.gokafka.harness.pipeline;
 
 import io.gokafka.harness.fault.Fault;
-import io.gokafka.harness.net.proxy.Ports;
+import io.gokafka.kit.process.Ports;
 import io.gokafka.pipeline.Text;
 import java.io.IOException;
 import java.net.URI;
@@ -41,9 +41,8 @@ public final class Applications implements AutoCloseable {
     public Applications(Path root, Path folder, String bootstrap) throws IOException {
         Path built = root.resolve("verification/pipeline/target");
         String classPath = built + "/*:" + built + "/lib/*";
-        Ports ports = new Ports();
         for (int i = 1; i <= INSTANCES; i++) {
-            URI rest = URI.create("http://127.0.0.1:" + ports.next());
+            URI rest = URI.create("http://127.0.0.1:" + Ports.next());
             restAddresses.add(rest);
             workers.add(new Application(
                     folder.resolve("connect" + i),

@@ -2,8 +2,8 @@ package io.gokafka.harness.power;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gokafka.harness.Await;
-import io.gokafka.harness.Shell;
+import io.gokafka.kit.process.Shell;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package io.gokafka.harness.power;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.harness.Await;
 import io.gokafka.harness.Folders;
-import io.gokafka.harness.Shell;
 import io.gokafka.harness.cluster.Cluster;
 import io.gokafka.harness.cluster.Credentials;
 import io.gokafka.harness.cluster.Layout;
 import io.gokafka.harness.cluster.Node;
 import io.gokafka.harness.cluster.NodeStorage;
+import io.gokafka.kit.process.Shell;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

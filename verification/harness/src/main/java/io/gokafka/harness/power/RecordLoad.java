@@ -1,6 +1,6 @@
 package io.gokafka.harness.power;
 
-import io.gokafka.harness.Await;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

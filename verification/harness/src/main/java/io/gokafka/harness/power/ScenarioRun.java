@@ -1,7 +1,8 @@
 package io.gokafka.harness.power;
 
-import io.gokafka.harness.Await;
+import io.gokafka.harness.Sleep;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +177,7 @@ final class ScenarioRun {
                 admin.step();
                 nextStep = now + TimeUnit.MILLISECONDS.toNanos(STEP_MILLIS);
             }
-            Await.pause(pollMillis);
+            Sleep.millis(pollMillis);
         }
     }
 }

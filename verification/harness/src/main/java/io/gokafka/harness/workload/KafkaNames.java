@@ -1,8 +1,9 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AcknowledgeType;
 
-/** Partitions as Kafka's clients name them, and back. */
+/** Partitions and acknowledgements as Kafka's clients name them, and back. */
 final class KafkaNames {
     private KafkaNames() {}
 
@@ -12,5 +13,9 @@ final class KafkaNames {
 
     static TopicPartition own(org.apache.kafka.common.TopicPartition partition) {
         return new TopicPartition(partition.topic(), partition.partition());
+    }
+
+    static org.apache.kafka.clients.consumer.AcknowledgeType kafka(AcknowledgeType type) {
+        return org.apache.kafka.clients.consumer.AcknowledgeType.valueOf(type.name());
     }
 }

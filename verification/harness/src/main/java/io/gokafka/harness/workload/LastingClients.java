@@ -1,8 +1,8 @@
 package io.gokafka.harness.workload;
 
-import io.gokafka.harness.Await;
-import io.gokafka.harness.check.ScheduleHistory.Answer;
-import io.gokafka.harness.check.ScheduleHistory.Change;
+import io.gokafka.kit.schedule.ScheduleHistory.Answer;
+import io.gokafka.kit.schedule.ScheduleHistory.Change;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.harness.Shell;
+import io.gokafka.kit.process.Shell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

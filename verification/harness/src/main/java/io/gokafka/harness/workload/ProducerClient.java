@@ -1,11 +1,11 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.harness.Await;
 import io.gokafka.harness.history.Event;
 import io.gokafka.harness.history.Event.Mode;
 import io.gokafka.harness.history.History;
 import io.gokafka.harness.history.Value;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.harness.check.QueueRules.Delivery;
-import io.gokafka.harness.check.QueueRules.Job;
+import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.kit.queue.Delivery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
-import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -38,7 +38,7 @@ final class QueueWorker extends Loop {
     private final Random random;
     private final Collection<Delivery> deliveries;
     /** The consumer hands a renewed record out again, which is no new delivery. */
-    private final Map<Job, Delivery> renewed = new HashMap<>();
+    private final Map<String, Delivery> renewed = new HashMap<>();
 
     private @Nullable KafkaShareConsumer<String, String> consumer;
     private int consumers;
@@ -110,42 +110,43 @@ final class QueueWorker extends Loop {
         }
         List<Held> held = new ArrayList<>();
         for (ConsumerRecord<String, String> record : records) {
-            Job job = new Job(new TopicPartition(record.topic(), record.partition()), record.offset(), record.value());
+            String job = record.value();
             int count = record.deliveryCount().orElseThrow();
             Delivery before = renewed.get(job);
             if (before != null && before.count() == count) {
                 renewed.remove(job);
                 held.add(new Held(record, before));
             } else {
-                held.add(new Held(
-                        record,
-                        new Delivery(
-                                name() + "-" + consumers,
-                                job,
-                                count,
-                                fetchedAfter,
-                                run.history().now(),
-                                AcknowledgeType.RELEASE,
-                                Delivery.UNCONFIRMED)));
+                var fetch = new Delivery.Fetch(
+                        name() + "-" + consumers,
+                        new TopicPartition(record.topic(), record.partition()),
+                        OptionalLong.empty(),
+                        fetchedAfter,
+                        run.history().now());
+                held.add(new Held(record, new Delivery(fetch, record.offset(), job, count)));
             }
         }
         return held;
     }
 
     private void acknowledge(KafkaShareConsumer<String, String> open, List<Held> held) {
-        List<Delivery> answered = new ArrayList<>();
+
         for (Held each : held) {
             AcknowledgeType answer = decide(each.record.value());
-            open.acknowledge(each.record, answer);
-            answered.add(each.delivery.answered(answer, Delivery.UNCONFIRMED));
+            each.delivery.acknowledge(answer, run.history().now());
+            open.acknowledge(each.record, KafkaNames.kafka(answer));
         }
         List<Integer> confirmed = new ArrayList<>();
         try {
             confirmed.addAll(commit(open));
         } finally {
             long now = run.history().now();
-            answered.forEach(each -> deliveries.add(
-                    confirmed.contains(each.job().partition().partition()) ? each.answered(each.answer(), now) : each));
+            for (Held each : held) {
+                // A failed acknowledgement may have taken effect: the consumer repeats it, and reports the last error.
+                boolean isConfirmed = confirmed.contains(each.record.partition());
+                each.delivery.answered(isConfirmed ? Delivery.Outcome.CONFIRMED : Delivery.Outcome.UNKNOWN, now);
+                deliveries.add(each.delivery);
+            }
         }
     }
 
@@ -174,7 +175,7 @@ final class QueueWorker extends Loop {
         Duration mostOfTheLock = Queues.LOCK.multipliedBy(2).dividedBy(3);
         pause(mostOfTheLock);
         for (Held each : held) {
-            open.acknowledge(each.record, AcknowledgeType.RENEW);
+            open.acknowledge(each.record, KafkaNames.kafka(AcknowledgeType.RENEW));
             Optional.ofNullable(renewed.put(each.delivery.job(), each.delivery)).ifPresent(deliveries::add);
         }
         var _ = commit(open);

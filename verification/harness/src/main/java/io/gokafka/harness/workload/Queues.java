@@ -1,20 +1,25 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.harness.Await;
-import io.gokafka.harness.check.QueueRules.Delivery;
-import io.gokafka.harness.check.QueueRules.Job;
-import io.gokafka.harness.check.QueueRules.Logged;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.queue.Allowance;
+import io.gokafka.kit.queue.Delivery;
+import io.gokafka.kit.queue.QueueHistory;
+import io.gokafka.kit.queue.QueueHistory.Counters;
+import io.gokafka.kit.queue.QueueHistory.Job;
+import io.gokafka.kit.queue.QueueHistory.Letter;
+import io.gokafka.kit.queue.QueueSettings;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -47,16 +52,22 @@ public final class Queues implements AutoCloseable {
     private static final int WORKERS = 5;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Map<String, String> GROUP_SETTINGS = Map.of(
-            "share.auto.offset.reset", "earliest",
-            "share.isolation.level", "read_committed",
-            "share.record.lock.duration.ms", Long.toString(LOCK.toMillis()),
-            "share.retry.backoff.ms", "100",
-            "share.retry.backoff.max.ms", "1000",
-            "errors.deadletterqueue.topic.name", DEAD_LETTERS,
-            "errors.deadletterqueue.copy.record.enable", "true");
-
-    /** The committed jobs, and the values of the dead letters. */
-    public record Logs(List<Logged> jobs, Set<String> deadLetters) {}
+            "share.auto.offset.reset",
+            "earliest",
+            "share.isolation.level",
+            "read_committed",
+            "share.record.lock.duration.ms",
+            Long.toString(LOCK.toMillis()),
+            "share.delivery.count.limit",
+            "4",
+            "share.retry.backoff.ms",
+            "100",
+            "share.retry.backoff.max.ms",
+            "1000",
+            "errors.deadletterqueue.topic.name",
+            DEAD_LETTERS,
+            "errors.deadletterqueue.copy.record.enable",
+            "true");
 
     private final String bootstrap;
     private final Admin admin;
@@ -111,26 +122,45 @@ public final class Queues implements AutoCloseable {
      *
      * @throws IllegalStateException when a step takes more than two minutes
      */
-    public Logs finish() throws InterruptedException {
+    public QueueHistory finish(GokafkaClient client, boolean clocksAgree) throws InterruptedException {
         stop(producers);
-        List<Logged> jobs = new ArrayList<>();
+        DeliveryTerms terms = new DeliveryTerms();
+        List<Job> jobs = new ArrayList<>();
         for (TopicPartition partition : JOBS) {
             List<ConsumerRecord<String, String>> log = readAll(partition);
-            log.forEach(each -> jobs.add(new Logged(
-                    new Job(partition, each.offset(), each.value()),
-                    each.leaderEpoch().orElseThrow(),
-                    QueueProducer.sentAt(each.value()))));
+            for (ConsumerRecord<String, String> each : log) {
+                jobs.add(Job.stored(each.value(), each.partition(), each.offset(), QueueProducer.sentAt(each.value())));
+                terms.appended(jobs.getLast(), each.leaderEpoch().orElseThrow());
+            }
             Await.until(
                     "the workers finish " + partition,
                     PATIENCE,
                     () -> startOffset(partition) > log.getLast().offset());
         }
         stop(workers);
-        return new Logs(
-                jobs,
-                readAll(new TopicPartition(DEAD_LETTERS, 0)).stream()
-                        .map(ConsumerRecord::value)
-                        .collect(Collectors.toSet()));
+        deliveries.forEach(terms::assign);
+        List<Letter> letters = readAll(new TopicPartition(DEAD_LETTERS, 0)).stream()
+                .map(each -> Letter.withCopyOf(String.valueOf(each.value())))
+                .toList();
+        Set<Allowance> allowances =
+                EnumSet.of(Allowance.LOST_DELIVERIES, Allowance.LATE_ACKNOWLEDGEMENTS, Allowance.REPEATED_DEATHS);
+        if (!clocksAgree) {
+            allowances.add(Allowance.CLOCK_JUMPS);
+        }
+        QueueSettings settings = new QueueSettings(GROUP_SETTINGS, WorkloadSettings.TOPIC_CONFIG);
+        return new QueueHistory(settings, allowances, jobs, deliveries(), letters, counters(client), List.of());
+    }
+
+    private static List<Counters> counters(GokafkaClient client) {
+        List<Counters> known = new ArrayList<>();
+        Await.until("the brokers tell the queue's counters", PATIENCE, () -> {
+            known.clear();
+            client.queues().figures(GROUP).stream()
+                    .filter(each -> each.inFlight() == 0 && each.deadPending() == 0)
+                    .forEach(each -> known.add(Counters.of(each, each.term())));
+            return known.size() == PARTITIONS;
+        });
+        return known;
     }
 
     private long startOffset(TopicPartition partition) throws InterruptedException {

@@ -1,7 +1,7 @@
 package io.gokafka.harness.workload;
 
-import io.gokafka.harness.check.ScheduleHistory.Answer;
-import io.gokafka.harness.check.ScheduleHistory.Change;
+import io.gokafka.kit.schedule.ScheduleHistory.Answer;
+import io.gokafka.kit.schedule.ScheduleHistory.Change;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.client.GokafkaClient;
-import io.gokafka.harness.Await;
-import io.gokafka.harness.check.ScheduleHistory;
-import io.gokafka.harness.check.ScheduleHistory.Answer;
-import io.gokafka.harness.check.ScheduleHistory.Change;
+import io.gokafka.kit.schedule.ScheduleHistory;
+import io.gokafka.kit.schedule.ScheduleHistory.Answer;
+import io.gokafka.kit.schedule.ScheduleHistory.Change;
+import io.gokafka.tck.consensus.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +110,7 @@ public final class Reminders {
     /**
      * Reads the target until it has each schedule that is due by a time, in milliseconds since 1970. Returns the first violations.
      *
-     * @param clocksAgree see {@link ScheduleHistory#violations}
+     * @param clocksAgree false leaves out the rules that compare times
      */
     public List<String> audit(long dueBy, boolean clocksAgree) {
         List<String> wrong = new ArrayList<>();
@@ -130,8 +130,8 @@ public final class Reminders {
             wrong.add(e.getMessage() + ", because of " + e.getCause());
         }
         history.missing(dueBy).forEach(change -> wrong.add(change + " is not delivered"));
-        wrong.addAll(history.violations(clocksAgree));
-        if (history.deliveredCount() == 0) {
+        wrong.addAll(clocksAgree ? history.violations(0) : history.violationsWithoutTimes());
+        if (history.deliveredValues().isEmpty()) {
             wrong.add("no reminder was delivered");
         }
         return wrong.stream().limit(MAX_SHOWN).toList();

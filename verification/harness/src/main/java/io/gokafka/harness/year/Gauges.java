@@ -1,8 +1,8 @@
 package io.gokafka.harness.year;
 
-import io.gokafka.harness.Shell;
 import io.gokafka.harness.cluster.Layout;
 import io.gokafka.harness.cluster.Node;
+import io.gokafka.kit.process.Shell;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

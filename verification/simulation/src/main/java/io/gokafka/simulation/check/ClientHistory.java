@@ -1,6 +1,7 @@
 package io.gokafka.simulation.check;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.kit.queue.Delivery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -8,9 +8,15 @@ import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.kit.queue.Allowance;
+import io.gokafka.kit.queue.QueueChecker;
+import io.gokafka.kit.queue.QueueHistory;
+import io.gokafka.kit.queue.QueueHistory.Counters;
+import io.gokafka.kit.queue.QueueHistory.Job;
+import io.gokafka.kit.queue.QueueHistory.Letter;
+import io.gokafka.kit.queue.QueueSettings;
 import io.gokafka.simulation.check.ClientHistory;
 import io.gokafka.simulation.check.ExactlyOnce;
-import io.gokafka.simulation.check.QueueRules;
 import io.gokafka.simulation.check.Stored;
 import io.gokafka.simulation.kafka.Application;
 import io.gokafka.simulation.kafka.Fetcher;
@@ -20,13 +26,13 @@ import io.gokafka.simulation.kafka.Library;
 import io.gokafka.simulation.kafka.QueueWorker;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** A topic with plain and transactional records, the workers of a share group with {@code read_committed}, and the group's dead-letter topic. */
 final class QueueWorkload {
@@ -46,9 +52,8 @@ final class QueueWorkload {
     private final Map<String, String> settings = new TreeMap<>();
     private final List<Application> writers;
     private final List<Application> workers = new ArrayList<>();
-    private final QueueRules rules;
+    private final Set<Allowance> allowances = EnumSet.of(Allowance.LOST_DELIVERIES, Allowance.REPEATED_DEATHS);
     private final Fetcher auditor;
-    private final boolean hasDeadLetters;
 
     QueueWorkload(Cluster cluster) {
         this.cluster = cluster;
@@ -61,11 +66,15 @@ final class QueueWorkload {
         settings.put("share.delivery.count.limit", String.valueOf(deliveryLimit));
         settings.put("share.retry.backoff.ms", String.valueOf(pauseMillis));
         settings.put("share.retry.backoff.max.ms", "1000");
-        hasDeadLetters = cluster.any(List.of(true, true, true, false));
+        boolean hasDeadLetters = cluster.any(List.of(true, true, true, false));
         settings.put("errors.deadletterqueue.topic.name", hasDeadLetters ? DEAD_LETTERS.topic() : "");
         settings.put("errors.deadletterqueue.copy.record.enable", "true");
-        boolean clocksJump = cluster.scenario().faults().contains(Fault.CLOCK_JUMP);
-        rules = new QueueRules(deliveryLimit, Duration.ofMillis(clocksJump ? 0 : pauseMillis));
+        if (cluster.scenario().faults().contains(Fault.CLOCK_JUMP)) {
+            allowances.add(Allowance.CLOCK_JUMPS);
+        }
+        if (cluster.scenario().isCompacted()) {
+            allowances.add(Allowance.REMOVED_MARKERS);
+        }
 
         auditor = new Fetcher(Library.JAVA, cluster.newClientNode());
         writers = List.of(
@@ -137,21 +146,33 @@ final class QueueWorkload {
         ExactlyOnce.check(history, logs, Map.of());
         BrokersRun.await(() -> unfinished(operator, logs));
         stop(workers);
-        Set<String> deadLetters =
-                readAll(DEAD_LETTERS).stream().map(Stored::value).collect(Collectors.toSet());
-        Set<String> dropped = hasDeadLetters ? Set.of() : QueueRules.surelyDead(history.deliveries(), logs);
-        rules.check(history.deliveries(), logs, hasDeadLetters ? deadLetters : dropped);
-        BrokersRun.await(() -> miscounted(operator, dropped.size()));
+        List<Letter> letters = readAll(DEAD_LETTERS).stream()
+                .map(each -> Letter.withCopyOf(each.value()))
+                .toList();
+        List<Job> jobs = new ArrayList<>();
+        logs.forEach((partition, log) ->
+                log.forEach(each -> jobs.add(Job.stored(each.value(), partition.partition(), each.offset(), 0))));
+        BrokersRun.await(() -> violation(operator, jobs, letters));
     }
 
-    /** A change of the leader may count a record twice, and must not forget one. */
-    private Optional<String> miscounted(Operator operator, int dropped) throws InterruptedException {
+    /** Is asked repeatedly, because the counters are unknown during an election. */
+    private Optional<String> violation(Operator operator, List<Job> jobs, List<Letter> letters)
+            throws InterruptedException {
         try {
-            long counted =
-                    figures(operator).stream().mapToLong(QueueFigures::dropped).sum();
-            return (hasDeadLetters ? counted == 0 : counted >= dropped)
-                    ? Optional.empty()
-                    : Optional.of(dropped + " records are dropped, and " + counted + " are counted");
+            List<Counters> counters = figures(operator).stream()
+                    .filter(each -> each.startOffset() >= 0
+                            || jobs.stream().anyMatch(job -> job.partition() == each.partition()))
+                    .map(each -> Counters.of(each, each.term()))
+                    .toList();
+            var seen = new QueueHistory(
+                    new QueueSettings(settings, Map.of()),
+                    allowances,
+                    jobs,
+                    history.deliveries(),
+                    letters,
+                    counters,
+                    List.of());
+            return new QueueChecker(seen).violations().stream().findFirst().map(Object::toString);
         } catch (RequestException e) {
             return Optional.of("the group's figures are not told: " + e.getMessage());
         }

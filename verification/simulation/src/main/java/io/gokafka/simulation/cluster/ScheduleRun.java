@@ -1,6 +1,7 @@
 package io.gokafka.simulation.cluster;
 
-import io.gokafka.simulation.check.ScheduleHistory;
+import io.gokafka.kit.schedule.ScheduleHistory;
+import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.runtime.Story;
 import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
@@ -41,7 +42,8 @@ public final class ScheduleRun extends BrokersRun {
     @Override
     Plan plan(Cluster cluster) {
         ScheduleHistory history = new ScheduleHistory();
-        return new Plan(() -> script(cluster, history), () -> history.received().size());
+        return new Plan(
+                () -> script(cluster, history), () -> history.deliveredValues().size());
     }
 
     private static void script(Cluster cluster, ScheduleHistory history) throws InterruptedException {
@@ -67,7 +69,10 @@ public final class ScheduleRun extends BrokersRun {
         faults.awaitEnd();
         Story.tell(() -> "all faults are over");
         workload.finish();
-        history.check(clockOffset > 0 ? CLOCK_ERROR_MILLIS : 0);
+        List<String> violations = history.violations(clockOffset > 0 ? CLOCK_ERROR_MILLIS : 0);
+        if (!violations.isEmpty()) {
+            throw new Violation(violations.getFirst());
+        }
     }
 
     /** Gives up after some seconds, because unevenly placed leaders have refused a part of the backlog. */

@@ -3,7 +3,7 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.simulation.check.ScheduleHistory;
+import io.gokafka.kit.schedule.ScheduleHistory;
 import io.gokafka.simulation.kafka.Application;
 import io.gokafka.simulation.kafka.Fetcher;
 import io.gokafka.simulation.kafka.Library;
@@ -12,6 +12,7 @@ import io.gokafka.simulation.kafka.TargetReader;
 import io.gokafka.simulation.runtime.Story;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +77,8 @@ final class ScheduleWorkload {
                 .filter(each -> !each.hasEnded())
                 .findFirst()
                 .map(each -> each + " does not get its answers"));
-        BrokersRun.await(history::missing);
+        BrokersRun.await(
+                () -> history.missing(Long.MAX_VALUE).stream().findFirst().map(last -> last + " is not delivered"));
         BrokersRun.await(this::stillWaiting);
         Fetcher auditor = new Fetcher(Library.JAVA, cluster.newClientNode());
         List<String> stored = new ArrayList<>();
@@ -84,11 +86,11 @@ final class ScheduleWorkload {
             Workload.readAll(auditor, partition, System.nanoTime() + TO_READ_ALL.toNanos())
                     .forEach(record -> stored.add(record.value()));
         }
-        BrokersRun.await(() ->
-                history.received().size() == stored.size() && history.received().containsAll(stored)
-                        ? Optional.empty()
-                        : Optional.of("the readers' " + history.received().size() + " records are not the target's "
-                                + stored.size()));
+        Collections.sort(stored);
+        BrokersRun.await(() -> history.deliveredValues().equals(stored)
+                ? Optional.empty()
+                : Optional.of("the readers' " + history.deliveredValues().size() + " records are not the target's "
+                        + stored.size()));
     }
 
     private Optional<String> stillWaiting() throws InterruptedException {

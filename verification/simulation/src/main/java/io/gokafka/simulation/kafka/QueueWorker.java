@@ -3,9 +3,8 @@ package io.gokafka.simulation.kafka;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.AcknowledgeType;
+import io.gokafka.kit.queue.Delivery;
 import io.gokafka.simulation.check.ClientHistory;
-import io.gokafka.simulation.check.Delivery;
-import io.gokafka.simulation.check.Stored;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.ShareSessionClient.Verdict;
 import io.gokafka.simulation.runtime.Story;
@@ -172,7 +171,7 @@ public final class QueueWorker extends Application {
                     throw new Violation(
                             "offset " + offset + " of " + fetch.partition() + " is acquired without a record");
                 }
-                deliveries.add(new Delivery(fetch, new Stored(offset, value), range.deliveryCount()));
+                deliveries.add(new Delivery(fetch, offset, value, range.deliveryCount()));
             }
         }
         return deliveries;
@@ -220,7 +219,7 @@ public final class QueueWorker extends Application {
     }
 
     private AcknowledgeType decide(Delivery delivery) {
-        boolean isPoison = Math.floorMod(delivery.record().value().hashCode(), POISON_ONE_IN) == 0;
+        boolean isPoison = Math.floorMod(delivery.job().hashCode(), POISON_ONE_IN) == 0;
         if (blunders(isPoison ? 1 : 8)) {
             return AcknowledgeType.RELEASE;
         }

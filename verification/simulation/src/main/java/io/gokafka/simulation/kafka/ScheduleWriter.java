@@ -4,9 +4,10 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Murmur2;
 import io.gokafka.api.record.Record;
+import io.gokafka.kit.schedule.ScheduleHistory;
+import io.gokafka.kit.schedule.ScheduleHistory.Answer;
+import io.gokafka.kit.schedule.ScheduleHistory.Change;
 import io.gokafka.simulation.check.ClientHistory;
-import io.gokafka.simulation.check.ScheduleHistory;
-import io.gokafka.simulation.check.ScheduleHistory.Change;
 import io.gokafka.simulation.check.Sent;
 import io.gokafka.simulation.check.Transaction;
 import io.gokafka.simulation.runtime.Story;
@@ -172,7 +173,12 @@ public final class ScheduleWriter extends TransactionalApplication {
 
     private void answered(List<Change> changes, Transaction.Outcome outcome) {
         Story.tell(() -> outcome + " " + changes);
-        changes.forEach(change -> schedules.answered(change, outcome, System.currentTimeMillis()));
+        Answer answer = switch (outcome) {
+            case COMMITTED -> Answer.ACKNOWLEDGED;
+            case NOT_COMMITTED -> Answer.ABORTED;
+            case UNKNOWN -> Answer.UNKNOWN;
+        };
+        changes.forEach(change -> schedules.answered(change, answer, System.currentTimeMillis()));
         if (outcome != Transaction.Outcome.UNKNOWN) {
             latest.addAll(changes);
         }

@@ -4,7 +4,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.ShareFetch;
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.simulation.check.Delivery;
+import io.gokafka.kit.queue.Delivery;
 import io.gokafka.simulation.runtime.Story;
 import io.gokafka.transport.kafka.api.SliceRecords;
 import java.util.ArrayList;
@@ -72,10 +72,8 @@ final class ShareSessionClient {
                             .setPartitionIndex(partition.partition())
                             .setAcknowledgementBatches(byPartition.getOrDefault(partition, List.of()).stream()
                                     .map(each -> new ShareFetchRequestData.AcknowledgementBatch()
-                                            .setFirstOffset(
-                                                    each.delivery.record().offset())
-                                            .setLastOffset(
-                                                    each.delivery.record().offset())
+                                            .setFirstOffset(each.delivery.offset())
+                                            .setLastOffset(each.delivery.offset())
                                             .setAcknowledgeTypes(List.of(each.number())))
                                     .toList()));
         }
@@ -127,10 +125,8 @@ final class ShareSessionClient {
                                 .setPartitionIndex(partition.partition())
                                 .setAcknowledgementBatches(ofPartition.stream()
                                         .map(each -> new ShareAcknowledgeRequestData.AcknowledgementBatch()
-                                                .setFirstOffset(
-                                                        each.delivery.record().offset())
-                                                .setLastOffset(
-                                                        each.delivery.record().offset())
+                                                .setFirstOffset(each.delivery.offset())
+                                                .setLastOffset(each.delivery.offset())
                                                 .setAcknowledgeTypes(List.of(each.number())))
                                         .toList())));
         ShareAcknowledgeRequestData request = new ShareAcknowledgeRequestData()
@@ -217,8 +213,8 @@ final class ShareSessionClient {
         verdicts.stream()
                 .filter(each -> each.delivery.partition().partition() == partition)
                 .forEach(each -> {
-                    Story.tell(() -> each.type + " of " + partition + "@"
-                            + each.delivery.record().offset() + ": " + error.name());
+                    Story.tell(
+                            () -> each.type + " of " + partition + "@" + each.delivery.offset() + ": " + error.name());
                     answered(each, outcome);
                 });
     }

@@ -1,8 +1,8 @@
 package io.gokafka.simulation.kafka;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.kit.schedule.ScheduleHistory;
 import io.gokafka.simulation.check.ClientHistory;
-import io.gokafka.simulation.check.ScheduleHistory;
 import io.gokafka.simulation.check.Stored;
 import io.gokafka.simulation.runtime.Story;
 
@@ -26,7 +26,7 @@ public final class TargetReader extends Application {
         Fetcher.Page page = fetcher.fetch(partition, offset, Session.FOR_EVER).orElseThrow();
         for (Stored record : page.records()) {
             Story.tell(() -> "gets " + record);
-            schedules.received(record.value(), System.currentTimeMillis());
+            schedules.delivered(record.value(), System.currentTimeMillis());
         }
         offset = page.next();
         return true;

@@ -2,6 +2,7 @@ package io.gokafka.tck.consensus;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -10,16 +11,52 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what other threads bring about, and fails when it takes too long. */
+/** Waits for what other threads or processes bring about, and fails when it takes too long. */
 public final class Await {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final long POLL_NANOS = 2_000_000;
+    private static final Duration REMOTE_POLL = Duration.ofMillis(50);
 
     private Await() {}
 
     /** Waits until a condition holds. */
     public static void until(String what, BooleanSupplier condition) {
         value(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+    }
+
+    /**
+     * Waits until a condition holds that asks another process. Asks at least once, and then every 50 ms. A condition
+     * that throws an exception does not hold yet. An {@link Error} of the condition ends the wait.
+     *
+     * @throws IllegalStateException after the timeout, with the last attempt's exception as its cause; also when the
+     *     thread is interrupted
+     */
+    public static void until(String what, Duration timeout, Callable<Boolean> condition) {
+        until(() -> what, timeout, condition);
+    }
+
+    /** As {@link #until(String, Duration, Callable)}, with a message that is built only after the timeout. */
+    public static void until(Supplier<String> what, Duration timeout, Callable<Boolean> condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            Exception failure = null;
+            try {
+                if (condition.call()) {
+                    return;
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (Exception e) {
+                failure = e;
+            }
+            if (Thread.currentThread().isInterrupted()) {
+                throw new IllegalStateException("interrupted", failure);
+            }
+            if (System.nanoTime() - deadline >= 0) {
+                throw new IllegalStateException("not within " + timeout.toSeconds() + " s: " + what.get(), failure);
+            }
+            LockSupport.parkNanos(REMOTE_POLL.toNanos());
+        }
     }
 
     /** Waits until there is a value. */

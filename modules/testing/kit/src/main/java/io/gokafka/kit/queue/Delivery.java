@@ -1,10 +1,10 @@
-package io.gokafka.simulation.check;
+package io.gokafka.kit.queue;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AcknowledgeType;
 import java.util.OptionalLong;
 
-/** One delivery of a record to a worker of a share group, and what the worker did with the record. Times are by {@link System#nanoTime}. */
+/** One delivery of a record to a worker of a share group, and what the worker did with the record. For one thread at a time. */
 public final class Delivery {
     /** What the worker knows of its acknowledgement. */
     public enum Outcome {
@@ -17,12 +17,15 @@ public final class Delivery {
     /**
      * The fetch that brought a record.
      *
-     * @param term the term in which the broker led the partition for the whole fetch; empty when there is no such term
+     * @param term the term in which the broker led the partition for the whole fetch; empty when there is no such term, or the worker cannot tell
+     * @param sentAt the fetch was not sent earlier
+     * @param answeredAt when the worker got the record
      */
     public record Fetch(String worker, TopicPartition partition, OptionalLong term, long sentAt, long answeredAt) {}
 
-    private final Fetch fetch;
-    private final Stored record;
+    private Fetch fetch;
+    private final long offset;
+    private final String job;
     private final int count;
     private long heldUntil;
     private AcknowledgeType type = AcknowledgeType.RELEASE;
@@ -30,12 +33,18 @@ public final class Delivery {
     private long acknowledgedAt;
     private long answeredAt;
 
-    /** A delivery whose lock may have ended already. {@code count} is the delivery count that the broker has told. */
-    public Delivery(Fetch fetch, Stored record, int count) {
+    /** A delivery whose lock may have ended already. {@code count} is the delivery count that the broker has told, and {@code job} is the id in the record. */
+    public Delivery(Fetch fetch, long offset, String job, int count) {
         this.fetch = fetch;
-        this.record = record;
+        this.offset = offset;
+        this.job = job;
         this.count = count;
         heldUntil = fetch.sentAt;
+    }
+
+    /** Notes a term that only the final log has shown. */
+    public void fetchedInTerm(long term) {
+        fetch = new Fetch(fetch.worker, fetch.partition, OptionalLong.of(term), fetch.sentAt, fetch.answeredAt);
     }
 
     /** The lock lasts at least until this time, unless the worker gives the lock up. */
@@ -67,16 +76,24 @@ public final class Delivery {
         return fetch.partition;
     }
 
-    /** The record as the worker got it. */
-    public Stored record() {
-        return record;
+    public long offset() {
+        return offset;
     }
 
-    Fetch fetch() {
+    public String job() {
+        return job;
+    }
+
+    /** The acknowledgement; {@code RELEASE} also when the worker has sent none. */
+    public AcknowledgeType type() {
+        return type;
+    }
+
+    public Fetch fetch() {
         return fetch;
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 
@@ -88,8 +105,14 @@ public final class Delivery {
         return acknowledgedAt;
     }
 
-    long answeredAt() {
+    /** When the acknowledgement got its answer. */
+    public long answeredAt() {
         return answeredAt;
+    }
+
+    /** Whether the broker has confirmed the acknowledgement. */
+    public boolean isConfirmed() {
+        return outcome == Outcome.CONFIRMED;
     }
 
     /** Whether the broker has confirmed such an acknowledgement. */
@@ -108,7 +131,7 @@ public final class Delivery {
                         count,
                         fetch.partition.topic(),
                         fetch.partition.partition(),
-                        record.offset(),
+                        offset,
                         fetch.worker,
                         fetch.term.orElse(-1),
                         fetch.sentAt / 1e9,

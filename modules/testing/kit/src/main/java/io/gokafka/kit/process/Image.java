@@ -1,4 +1,4 @@
-package io.gokafka.distribution;
+package io.gokafka.kit.process;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.NullMarked;
 
 /** The built image, driven as its users drive it: as processes of its launcher. */
-@NullMarked
 public final class Image {
     /** What a command that has ended left behind. */
     public record Result(int exit, String out, String err) {}
@@ -27,7 +25,12 @@ public final class Image {
 
     /** The image that this build has made. */
     public static Image built() {
-        return new Image(home().resolve("bin/gokafka"));
+        return in(home());
+    }
+
+    /** The image in a folder. */
+    public static Image in(Path home) {
+        return new Image(home.toAbsolutePath().resolve("bin/gokafka"));
     }
 
     /** The folder of the image that this build has made. */
@@ -51,7 +54,8 @@ public final class Image {
 
     /** Whether the image's brokers take a setting. An earlier version refuses the settings of later versions. */
     public boolean hasSetting(String key) throws IOException {
-        return text(launcher.resolveSibling("../conf/gokafka.properties")).contains("#" + key + "=");
+        Path reference = launcher.resolveSibling("../conf/gokafka.properties");
+        return Files.exists(reference) && text(reference).contains("#" + key + "=");
     }
 
     /** Runs a command to its end. */

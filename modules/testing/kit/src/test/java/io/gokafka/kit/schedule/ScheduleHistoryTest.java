@@ -1,10 +1,10 @@
-package io.gokafka.harness.check;
+package io.gokafka.kit.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.harness.check.ScheduleHistory.Answer;
-import io.gokafka.harness.check.ScheduleHistory.Change;
+import io.gokafka.kit.schedule.ScheduleHistory.Answer;
+import io.gokafka.kit.schedule.ScheduleHistory.Change;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -18,8 +18,8 @@ class ScheduleHistoryTest {
     private final ScheduleHistory history = new ScheduleHistory();
 
     private void assertBroken(String words, boolean needsClocks) {
-        assertTrue(history.violations(true).toString().contains(words), history.violations(true)::toString);
-        assertEquals(needsClocks, history.violations(false).isEmpty());
+        assertTrue(history.violations(0).toString().contains(words), history.violations(0)::toString);
+        assertEquals(needsClocks, history.violationsWithoutTimes().isEmpty());
     }
 
     @Test
@@ -27,13 +27,14 @@ class ScheduleHistoryTest {
         history.answered(MAIL, Answer.ACKNOWLEDGED, 0);
         history.delivered("mail", DUE - 1);
         assertBroken("1 ms early", true);
+        assertEquals(List.of(), history.violations(1));
     }
 
     @Test
     void aRepeatIsFoundAlsoAfterAnUnknownOutcome() {
         history.answered(MAIL, Answer.UNKNOWN, 0);
         history.delivered("mail", DUE);
-        assertEquals(List.of(), history.violations(true));
+        assertEquals(List.of(), history.violations(0));
         history.delivered("mail", DUE);
         assertBroken("2 times", false);
     }
@@ -71,7 +72,7 @@ class ScheduleHistoryTest {
         history.delivered("mail", DUE);
         history.answered(CANCELLATION, Answer.UNKNOWN, 1);
         history.answered(CANCELLATION, Answer.ACKNOWLEDGED, DUE);
-        assertEquals(List.of(), history.violations(true));
+        assertEquals(List.of(), history.violations(0));
         history.answered(MOVE, Answer.ACKNOWLEDGED, DUE - 1);
         assertBroken("in spite of the later", true);
     }

@@ -1,4 +1,4 @@
-package io.gokafka.harness;
+package io.gokafka.kit.process;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.gokafka.harness.check;
+package io.gokafka.kit.schedule;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,7 +10,18 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a client has scheduled and read, and the rules for both. Times are milliseconds since 1970. Safe for use by several threads. */
+/**
+ * What clients have scheduled and read, and the rules for both.
+ *
+ * <ul>
+ *   <li>No record is delivered before its due time.
+ *   <li>A move or a cancellation wins when it is acknowledged before the due time.
+ *   <li>The last acknowledged schedule of each key is delivered.
+ *   <li>A {@code read_committed} reader gets no record twice, no aborted schedule, and nothing unscheduled.
+ * </ul>
+ *
+ * <p>Times are milliseconds since 1970. Safe for use by several threads.
+ */
 public final class ScheduleHistory {
     /** A record of the schedule topic. {@code value} is unique, and a cancellation has no due time. */
     public record Change(String key, String value, OptionalLong due) {}
@@ -53,9 +64,18 @@ public final class ScheduleHistory {
     /**
      * One line for each broken rule, except for {@link #missing} records.
      *
-     * @param clocksAgree false leaves out the rules that compare the client's time with the brokers' time
+     * @param clockError by how many milliseconds a broker may misjudge the clients' time
      */
-    public synchronized List<String> violations(boolean clocksAgree) {
+    public List<String> violations(long clockError) {
+        return judge(OptionalLong.of(clockError));
+    }
+
+    /** For a run whose clocks jump: leaves out the two rules that compare times. */
+    public List<String> violationsWithoutTimes() {
+        return judge(OptionalLong.empty());
+    }
+
+    private synchronized List<String> judge(OptionalLong clockError) {
         List<String> found = new ArrayList<>();
         Map<String, List<Long>> unexplained = new TreeMap<>(deliveries);
         for (List<Answered> changes : byKey.values()) {
@@ -63,7 +83,7 @@ public final class ScheduleHistory {
                 Answered schedule = changes.get(i);
                 List<Long> times = unexplained.remove(schedule.change().value());
                 if (times != null) {
-                    fault(schedule, times, changes.subList(i + 1, changes.size()), clocksAgree)
+                    fault(schedule, times, changes.subList(i + 1, changes.size()), clockError)
                             .ifPresent(fault -> found.add(schedule + " is delivered " + fault));
                 }
             }
@@ -73,17 +93,17 @@ public final class ScheduleHistory {
     }
 
     private static Optional<String> fault(
-            Answered schedule, List<Long> times, List<Answered> later, boolean clocksAgree) {
-        long due = schedule.change().due().orElseThrow();
+            Answered schedule, List<Long> times, List<Answered> later, OptionalLong clockError) {
         if (times.size() > 1) {
             return Optional.of(times.size() + " times");
         }
         if (schedule.answer() == Answer.ABORTED) {
             return Optional.of("in spite of its abort");
         }
-        if (!clocksAgree) {
+        if (clockError.isEmpty()) {
             return Optional.empty();
         }
+        long due = schedule.change().due().orElseThrow() - clockError.getAsLong();
         if (times.getFirst() < due) {
             return Optional.of((due - times.getFirst()) + " ms early");
         }
@@ -93,9 +113,12 @@ public final class ScheduleHistory {
                 .map(change -> "in spite of the later " + change);
     }
 
-    /** How many different records were delivered. */
-    public synchronized int deliveredCount() {
-        return deliveries.size();
+    /** The delivered values, sorted, and with their repeats. */
+    public synchronized List<String> deliveredValues() {
+        return deliveries.entrySet().stream()
+                .flatMap(each -> each.getValue().stream().map(_ -> each.getKey()))
+                .sorted()
+                .toList();
     }
 
     @Override

@@ -1,0 +1,36 @@
+package io.gokafka.kit.queue;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** The settings that decide what a queue promises, as the test has sent them. Other settings have their defaults. */
+public record QueueSettings(Map<String, String> group, Map<String, String> topic) {
+    /** The topic's delay. */
+    public Duration delay() {
+        return millis(topic, "delivery.delay.ms", "0");
+    }
+
+    /** Whether the group has a dead-letter topic. */
+    public boolean hasLetters() {
+        return !group.getOrDefault("errors.deadletterqueue.topic.name", "").isEmpty();
+    }
+
+    boolean hasCopies() {
+        return Boolean.parseBoolean(group.get("errors.deadletterqueue.copy.record.enable"));
+    }
+
+    int deliveryLimit() {
+        return Integer.parseInt(group.getOrDefault("share.delivery.count.limit", "5"));
+    }
+
+    Duration backoffAfter(int deliveryCount) {
+        Duration doubled = millis(group, "share.retry.backoff.ms", "0").multipliedBy(1L << (deliveryCount - 1));
+        return Collections.min(List.of(doubled, millis(group, "share.retry.backoff.max.ms", "300000")));
+    }
+
+    private static Duration millis(Map<String, String> settings, String key, String otherwise) {
+        return Duration.ofMillis(Long.parseLong(settings.getOrDefault(key, otherwise)));
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of the checker. */
+@NullMarked
+package io.gokafka.kit.schedule;
+
+import org.jspecify.annotations.NullMarked;
