@@ -21,8 +21,11 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Uses the test broker, Kafka's client, the Java client and the command line, on any platform: {@code DesktopTour LAUNCHER}.
- * Leaves a backup in the working directory.
+ * Uses the test broker, Kafka's client, the Java client and the command line, on any platform:
+ * {@code DesktopTour LAUNCHER}. Leaves a backup in the working directory.
+ *
+ * <p>The tour starts three test brokers, and writes by Kafka's client with each codec, by the Java client and by the
+ * command line. The tour kills a leader, makes a backup, deletes the topic and restores the topic.
  */
 public record DesktopTour(GokafkaBroker brokers, Path launcher) {
     private static final String TOPIC = "orders";
@@ -80,7 +83,8 @@ public record DesktopTour(GokafkaBroker brokers, Path launcher) {
     private String sendByJavaClient(String value) {
         try (GokafkaClient client = GokafkaClient.connect(ClientConfig.of(brokers.grpcServers()));
                 Producer producer = client.producer(ProducerConfig.defaults())) {
-            producer.send(io.gokafka.client.ProducerRecord.of(TOPIC, "ann", value)).join();
+            producer.send(io.gokafka.client.ProducerRecord.of(TOPIC, "ann", value))
+                    .join();
         }
         return value;
     }

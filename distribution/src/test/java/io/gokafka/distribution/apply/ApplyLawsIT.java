@@ -20,7 +20,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The laws of {@code apply} over random files, defaults and changes by hand. {@code -Dapply.seed=N -Dapply.seeds=1} repeats one seed. */
+/**
+ * The laws of {@code apply} over random files, defaults and changes by hand. {@code -Dapply.seed=N -Dapply.seeds=1}
+ * repeats one seed.
+ *
+ * <p>These laws must hold on a secured broker:
+ *
+ * <ul>
+ *   <li>After a run, a check finds nothing. A check with {@code --prune} names each value that stays.
+ *   <li>A check succeeds exactly when each declared value is the cluster's own.
+ *   <li>An export that is applied to an empty cluster gives the same export, also under other defaults.
+ *   <li>A run that is cut off after each change converges when the run is repeated.
+ *   <li>Without {@code --force}, no denial is removed.
+ * </ul>
+ */
 @Tag("ci")
 @Tag("repeated")
 final class ApplyLawsIT {

@@ -20,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Executes the commands of {@code docs/guides/moving-from-kafka.md} and {@code docs/operations/standby.md}, while an
  * application follows from cluster to cluster.
+ *
+ * <p>The application has transactions, Avro, Protobuf, a queue and a delayed topic. It moves in, fails over and fails
+ * back.
  */
 @Tag("long")
 final class FailoverGuideIT {

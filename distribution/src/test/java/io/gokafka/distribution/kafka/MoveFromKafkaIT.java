@@ -36,7 +36,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Topics and applications move from three brokers of Apache Kafka to three brokers of the image, and on to a standby. */
+/**
+ * Topics and applications move from three brokers of Apache Kafka to three brokers of the image, and on to a standby.
+ *
+ * <p>The test moves topics, a Streams application and a librdkafka group; kills leaders on both sides; copies during
+ * retention, compaction and a reassignment.
+ */
 @Tag("long")
 @SuppressWarnings("NullAway.Init")
 final class MoveFromKafkaIT {

@@ -33,8 +33,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No answer is not "none". In each outage, each command, route and page that shows something gives the whole answer, or says what is missing
- * or old. The first broker is asked. Only the third broker keeps the topics {@code lonely} and {@code later}.
+ * No answer is not "none". In each outage, each command, route and page that shows something gives the whole answer, or
+ * says what is missing or old. The first broker is asked. Only the third broker keeps the topics {@code lonely} and
+ * {@code later}.
+ *
+ * <p>The test freezes a broker, takes the coordinators away, and then takes the metadata's majority away.
+ *
+ * <p>Add a new listing to the tables of this test and of {@code console.js}. A command warns through
+ * {@code OutageWarnings}, and a route through {@code Call.gaps}.
  */
 @Tag("long")
 class OutagesIT {

@@ -29,8 +29,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * This version opens the data directories that the released versions have written. Each directory has one sample from before an orderly stop,
- * and one sample from before a SIGKILL. With {@code -Dgokafka.release=true}, the released version first writes each directory that is missing.
+ * This version opens the data directories that the released versions have written. Each directory has one sample from
+ * before an orderly stop, and one sample from before a SIGKILL. With {@code -Dgokafka.release=true}, the released
+ * version first writes each directory that is missing.
+ *
+ * <p>The samples have:
+ *
+ * <ul>
+ *   <li>Format 1, feature level 0: batches of each codec, a topic's settings, a group's offsets.
+ *   <li>Format 2, feature level 6: also committed, aborted and open transactions; a user, an ACL and a quota.
+ *   <li>Format 3, feature level 11: also a link, a schema, and a share group with a dead-letter record.
+ *   <li>Format 4, feature level 15: also settings of brokers, a schema with metadata, a backup, and a tiered topic.
+ *   <li>Format 5, feature level 17: also the identity of the object store, a schedule topic, and a protected topic.
+ * </ul>
  */
 @Tag("ci")
 class ReleasedDataIT {

@@ -33,7 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Unmodified clients schedule, move and cancel 100,000 keys, during wrong clocks, kills, compaction and a restore. */
+/**
+ * Java's producer and kcat schedule 100,000 keys, and move and cancel each other's keys. A leader's clock is 3 s ahead,
+ * and then a year. Three leaders are killed, the topic is compacted, and a backup is restored into a new cluster. A
+ * consumer and a share consumer compare each arrival with the test's clock, without a tolerance.
+ */
 @Tag("long")
 @NullMarked
 final class SchedulesUnderFaultsIT {

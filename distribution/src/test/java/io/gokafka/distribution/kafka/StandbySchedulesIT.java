@@ -20,7 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A link copies a schedule topic and its target. */
+/**
+ * A link copies a schedule topic and its target.
+ *
+ * <p>A standby delivers nothing before its promotion, and the rest once afterwards. The promotion of only one of the
+ * two topics is refused.
+ */
 @Tag("long")
 @NullMarked
 final class StandbySchedulesIT {

@@ -24,7 +24,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One team fills each limit of three secured brokers with heaps of 256 MiB, and cleans nothing up. A second team goes on working. */
+/**
+ * One team fills each limit of three secured brokers with heaps of 256 MiB, and cleans nothing up. A second team goes
+ * on working.
+ *
+ * <p>After each slip, and after a {@code kill -9}, a second team creates a topic, a group, a transaction, a queue, a
+ * schedule and a schema. No broker may end, and no send of the second team may fail.
+ */
 @Tag("long")
 final class TeamSlipsIT {
     private static final String PAYMENTS = "bank.payments";

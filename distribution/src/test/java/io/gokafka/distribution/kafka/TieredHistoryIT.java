@@ -36,7 +36,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tiered topics with more records than the disks hold. {@code -Dtiering.gigabytes=N} chooses the size of the longest history. */
+/**
+ * Tiered topics with more records than the disks hold. {@code -Dtiering.gigabytes=N} chooses the size of the longest
+ * history.
+ *
+ * <p>One case fills the followers' disks behind uncommitted records. The long case writes 10 GB through disks of 1 GB,
+ * replaces two leaders, freezes SeaweedFS for a minute, and reads everything with Java's client and librdkafka.
+ */
 final class TieredHistoryIT {
     private static final int GIGABYTES = Integer.getInteger("tiering.gigabytes", 10);
     private static final int RECORD_BYTES = 20_000;

@@ -30,7 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A broker with 512 MiB serves 160 workers, 50 consumers and the console's search on a backlog of 2 GB. */
+/**
+ * Starts one broker with {@code GOKAFKA_MEMORY=512m}, with 2 and with 16 processors. 160 workers empty a backlog of 2
+ * GB, with jobs from 100 B to 1 MB. Meanwhile 50 consumers read a tenth of the backlog each, and the console searches.
+ * Half of the workers and consumers use Kafka's client; these workers join after a fifth of the backlog. The broker
+ * must live, {@code QueueChecker} must account for every job, and each memory budget must be free again at the end. The
+ * clients have a heap of up to 4 GiB.
+ */
 @Tag("long")
 final class BacklogMemoryIT {
     private static final Pattern USED =

@@ -20,7 +20,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Queues meet the other features on three real brokers. {@code -Dmixed.seed=N} runs the tests with one seed. */
+/**
+ * Runs six queues on three brokers. For each queue the seed draws transactions with aborts, a delay, schema ids,
+ * compaction, retention, added partitions, a recreation of the topic, tiering, jobs from a schedule topic, and the kind
+ * of dead-letter records. A dead-letter topic may be compacted or demand schema ids. Workers of Kafka's client and of
+ * ours accept, release and reject jobs by the seed. The seed does not decide the timing.
+ *
+ * <p>CI runs one seed, in which each feature must have an effect. The long tier runs three further seeds, and kills a
+ * broker in each. {@code -Dmixed.seed=N} chooses the seed, and {@code -Dmixed.seeds=N} runs more. A failed run keeps
+ * the brokers' logs and data.
+ *
+ * <p>To add a feature, implement {@code Feature}, list it in {@code Features}, and choose a {@code COVERING_SEED} that
+ * draws all features.
+ */
 final class MixedWorkloadIT {
     /** Draws each feature, and compaction and retention also without each other. A new feature needs a new seed. */
     private static final long COVERING_SEED = 7799;

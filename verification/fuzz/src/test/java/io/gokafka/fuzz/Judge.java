@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
  * Gives one input to a parser, and applies the rules:
  *
  * <ul>
- *   <li>The parser returns, or throws one of its named exceptions, with a message and without a defect as its cause.
- *   <li>Allocated bytes and CPU time grow at most linearly with the input. Both are those of the calling thread, so a busy machine changes
- *       nothing.
- *   <li>A result that is written and parsed again is the same.
+ *   <li>The parser returns a result or throws one of its named errors. The error has a message, and its cause is no
+ *       defect such as an {@code IndexOutOfBoundsException}.
+ *   <li>The parser's thread allocates at most 1 MiB, plus 1,000 bytes for each byte of input. A test raises the fixed
+ *       part where a parser needs buffers.
+ *   <li>The thread uses at most 250 ms of CPU time, plus 2 µs for each byte. A busy machine does not change that time.
+ *   <li>Where the format has a writer, the result is the same after it is written and parsed again.
  * </ul>
  *
  * <p>For one platform thread: the JVM measures no virtual threads.

@@ -44,7 +44,17 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** One run: a cluster, clients that use it, faults, and a judgement. For one thread. */
+/**
+ * One run: a cluster, clients that use it, faults, and a judgement. For one thread.
+ *
+ * <p>Clients use the cluster over both protocols all the time: idempotent, plain and transactional producers, producers
+ * on librdkafka, readers of leaders and followers, groups of all kinds, topics that come and go.
+ *
+ * <p>After the faults, all is healed. Every partition must take records and every group must go on within a minute, and
+ * all replicas must become equal. {@link io.gokafka.harness.check.Checker} then judges what the clients saw. Compaction
+ * must leave the latest record of each key. No broker may end, run out of memory, or report a defect that no fault
+ * explains.
+ */
 final class Attack {
     /** Topics that are written and read: partitions, settings. */
     private static final Map<String, Integer> TOPICS =

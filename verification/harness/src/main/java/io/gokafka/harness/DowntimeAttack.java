@@ -20,7 +20,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Judges what clients see during each {@link Disruption}: no operation fails, and no wait exceeds the fault's bound. For one thread. */
+/**
+ * Judges what clients see during each {@link Disruption}: no operation fails, and no wait exceeds the fault's bound.
+ * For one thread.
+ *
+ * <p>No broker may log an error. Each fault gets a new cluster with the default settings. The seed chooses the broker
+ * and the link. A fault of the network never heals; operations count when they begin within {@code --duration}.
+ */
 final class DowntimeAttack {
     /** A wait is followed beyond its bound, so that the report tells a slow failover from none. */
     private static final Duration BEYOND_THE_BOUND = Duration.ofSeconds(15);

@@ -23,8 +23,19 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * A run with Kafka Connect and Kafka Streams as the clients. Faults come in rounds of a minute, each with a schedule of its own: one
- * schedule for an hour would have few faults, which last long. For one thread.
+ * A run with Kafka Connect and Kafka Streams as the clients. Faults come in rounds of a minute, each with a schedule of
+ * its own: one schedule for an hour would have few faults, which last long. For one thread.
+ *
+ * <p>Two Kafka Connect workers run an exactly-once source that writes lines of words. Two Kafka Streams instances with
+ * {@code exactly_once_v2} count the words, count lines in windows, and join two topics ({@code verification/pipeline}).
+ *
+ * <p>The output must catch up after each round. In each round a worker and an instance are hit, too: by SIGTERM,
+ * SIGKILL, SIGSTOP, or the loss of their local state.
+ *
+ * <p>The input is a function of the seed, so the right output is known. A {@code read_committed} reader during the run
+ * and another at its end must get exactly that: for each key the same values in the same order. The word count's
+ * changelog and repartition topic, Connect's offsets and the coordinators' logs must be small in the end
+ * ({@code DiskUse}).
  */
 final class PipelineAttack {
     private static final Duration ROUND = Duration.ofMinutes(1);

@@ -3,7 +3,11 @@ package io.gokafka.harness;
 import io.gokafka.harness.fault.Faults;
 
 /**
- * The cluster of one run. The seed chooses what the command line leaves open. Any ten seeds in a row have each choice and its opposite.
+ * The cluster of one run. The seed chooses what the command line leaves open. Any ten seeds in a row have each choice
+ * and its opposite.
+ *
+ * <p>Two of five seeds have five brokers instead of three. Every third seed has TLS on all ports, and clients that log
+ * in. In three of seven seeds, the brokers believe that they have 16 processors.
  *
  * @param brokers how many brokers the cluster begins with
  * @param tls whether the brokers have {@code security=required}

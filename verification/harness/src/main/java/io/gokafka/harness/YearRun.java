@@ -26,8 +26,31 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Ages a cluster. Clients do a week's work, and then all wall clocks jump a week ahead. A broker is killed in each month, and each month ends with
- * a measurement. For one thread.
+ * Ages a cluster. Clients do a week's work, and then all wall clocks jump a week ahead. A broker is killed in each
+ * month, and each month ends with a measurement. For one thread.
+ *
+ * <p>The brokers have heaps of 96 MiB, a shared log with files of 256 KiB (or {@code --storage file}), and the default
+ * retentions and expirations.
+ *
+ * <ul>
+ *   <li>each week: 500 producers ({@code --rate}) write one record each. 100 groups commit and never return. 50
+ *       transactional ids are used once, as by Flink
+ *   <li>each week: A tiered topic comes and goes. Quiet tiered partitions with a retention of 20 days, and a compacted
+ *       topic, get a record. A scheduled backup is made, and {@code /metrics} is scraped
+ *   <li>each week: Kafka's producer, consumer and share consumer, which stay open all year, must be served
+ *   <li>each week: The same producer makes 40 changes of reminders for the next three weeks. Each due reminder must
+ *       have arrived once
+ *   <li>each month: One broker gets {@code kill -9}. The metadata's leader is killed only in the first month, so one
+ *       broker grows old
+ * </ul>
+ *
+ * <p>Each month prints the live heap, open files, files, the live bytes of the shared log (with {@code file}, of the
+ * internal logs), the size of the data directory, objects, metric lines, and the bytes that the start has read. The run
+ * fails when a figure exceeds that of month 2 by more than a tenth and by more than its noise in {@code year/Figure}.
+ * The time of the start is printed and not judged.
+ *
+ * <p>The steady clock runs at its normal speed. So the run shortens the intervals of retention, compaction and cleanup,
+ * and keeps only the newest backups. Other timers, such as the scrub's, do not age.
  */
 final class YearRun {
     private static final int WEEKS_IN_A_MONTH = 4;

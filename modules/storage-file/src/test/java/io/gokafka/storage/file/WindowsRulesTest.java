@@ -13,7 +13,20 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The contract on a file system that has Windows' rules for open files. */
+/**
+ * The contract on a file system that has Windows' rules for open files.
+ *
+ * <ul>
+ *   <li>A folder that has an open file cannot be renamed. The file storage deletes or quarantines the log file by file,
+ *       when a consumer still reads from that log.
+ *   <li>An open file cannot be replaced. The file storage replaces only small files, which it does not keep open. A
+ *       rename is retried for a second.
+ *   <li>A mapped file can be neither deleted nor truncated. The file storage maps no file.
+ * </ul>
+ *
+ * <p>The model lets a deleted open file lose its name at once, as NTFS on Windows 11 does. FAT and network shares keep
+ * that name until the file is closed.
+ */
 class WindowsRulesTest extends FileStorageTest {
     @Override
     protected Path mount(Path directory) {

@@ -23,7 +23,20 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 
-/** Kafka's Java clients on one topic: a client for each {@link Role}, and commits to each broker. Each client has a thread of its own. */
+/**
+ * Kafka's Java clients on one topic: a client for each {@link Role}, and commits to each broker. Each client has a
+ * thread of its own.
+ *
+ * <p>Kafka's Java clients run with their default timeouts and retries. The producer sends 50 records of 4 kB a second,
+ * so the send buffers towards a silent broker fill up. Each client has its own kind of wait:
+ *
+ * <ul>
+ *   <li>a producer: from a record's send to its acknowledgement
+ *   <li>a consumer, whose group the faulty broker coordinates: from a record's send to its arrival
+ *   <li>a committer for each broker that coordinates groups: for one {@code commitSync}
+ *   <li>a queue worker: from a record's send to its first delivery
+ * </ul>
+ */
 final class TimedClients implements AutoCloseable {
     /** At this rate, the send buffers towards a silent broker are full before that broker counts as dead. */
     private static final int RECORD_BYTES = 4000;

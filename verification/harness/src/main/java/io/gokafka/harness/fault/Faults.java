@@ -7,7 +7,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All kinds of faults, by name. */
+/**
+ * All kinds of faults, by name.
+ *
+ * <ul>
+ *   <li>processes: SIGKILL, SIGSTOP and SIGTERM of leaders, followers, coordinators, several or all brokers; rolling
+ *       restarts
+ *   <li>power: SIGKILL, after which a part of what was not synced is gone
+ *   <li>network: brokers cut off, in both directions or one; flapping; lost packets; slow links
+ *   <li>disks: full, slow, failing to sync; flipped bits, cut and missing files; lost logs; an empty disk
+ *   <li>others: wall clocks that jump by up to a day; brokers that join and leave
+ * </ul>
+ */
 public final class Faults {
     /** Names for several of them. */
     private static final List<String> GROUPS =

@@ -10,7 +10,21 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiFunction;
 
-/** The faults and planned changes that take turns from seed to seed, and last for half of a run. */
+/**
+ * The faults and planned changes that take turns from seed to seed, and last for half of a run.
+ *
+ * <p>Each of these faults is in every fourth seed:
+ *
+ * <ul>
+ *   <li>{@code two-down}: two of five brokers are down.
+ *   <li>{@code outage}: a coordinator of transactions stays up without its majority, for 25 s at least. Transactions
+ *       time out after 10 s.
+ *   <li>{@code move}: replicas move, about three a second, those of the coordinators too.
+ *   <li>{@code remove}: {@code brokers remove} takes a running broker out, which then joins anew.
+ * </ul>
+ *
+ * <p>For moves and a removal, a cluster of three gets a fourth broker.
+ */
 final class LongFaults {
     static final String TWO_DOWN = "two-down";
 

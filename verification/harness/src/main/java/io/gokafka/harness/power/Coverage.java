@@ -5,7 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Proves that compaction and rewrites have happened, and that cuts have interrupted both. For one thread. */
+/**
+ * Proves that compaction and rewrites have happened, and that cuts have interrupted both. For one thread.
+ *
+ * <p>A scenario prints the counts of this evidence, and fails without it:
+ *
+ * <ul>
+ *   <li>A compaction has happened when a broker logged the end of a round, and a consumer found replaced records
+ *       removed. A cut has interrupted a compaction when a killed broker had logged the beginning of a round, and not
+ *       its end.
+ *   <li>A rewrite of the shared log has happened when a file {@code N.moved} appeared. A cut has interrupted a rewrite
+ *       when a killed broker had a file {@code N.moved.tmp}.
+ * </ul>
+ */
 final class Coverage {
     private final boolean needsRewrites;
     private final List<BrokerWatch> watches;

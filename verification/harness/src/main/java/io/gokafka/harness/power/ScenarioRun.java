@@ -10,7 +10,24 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Loads a cluster, cuts its power, starts the cluster again and checks what it has kept, until the first finding. For one thread. */
+/**
+ * Loads a cluster, cuts its power, starts the cluster again and checks what it has kept, until the first finding. For
+ * one thread.
+ *
+ * <p>The cuts aim in turn at a compaction, the start after a cut, a rewrite of the shared log, the end of a rewrite,
+ * and any moment under load. After each complete start, these rules must hold:
+ *
+ * <ul>
+ *   <li>Each acknowledged record is at its offset, with its bytes, in the order of sending.
+ *   <li>No other record is there, although an idempotent producer retries across the cuts. Deleted records stay
+ *       deleted.
+ *   <li>Each key of a compacted topic has its last value, and a deleted key has no value.
+ *   <li>Each confirmed topic exists with its id, no deleted topic is back, and a group's committed offset has not gone
+ *       back.
+ *   <li>All replicas get in sync, and no broker logs an error or damage. Before each start, {@code storage verify} must
+ *       accept the disk that the cut aimed at.
+ * </ul>
+ */
 final class ScenarioRun {
     private static final int STEP_MILLIS = 50;
     private static final int WATCH_MILLIS = 3;

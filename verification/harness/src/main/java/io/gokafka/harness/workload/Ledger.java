@@ -9,8 +9,13 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * All that uses a cluster in transactions. Transfers write to several partitions at once. Two steps take each record of their own
- * partition, commit its offset, and write what they make of it to the other's partition or to the last one, where it stays. For one thread.
+ * All that uses a cluster in transactions. Transfers write to several partitions at once. Two steps take each record of
+ * their own partition, commit its offset, and write what they make of it to the other's partition or to the last one,
+ * where it stays. For one thread.
+ *
+ * <p>The clients are Kafka's Java clients. The two transfers use one of Kafka's two transaction protocols each. Some
+ * transactions are aborted or left open, and some producers go on after another one has taken over their transactional
+ * id. One reader has {@code read_committed}, one has not.
  */
 public final class Ledger implements AutoCloseable {
     /** The topic; nothing else is written to it but probes. */

@@ -8,7 +8,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** The producers on librdkafka: an idempotent one, and a transactional one that writes to the {@link Ledger}. For one thread. */
+/**
+ * The producers on librdkafka: an idempotent one, and a transactional one that writes to the {@link Ledger}. For one
+ * thread.
+ *
+ * <p>Both run {@code src/main/python/producer.py}, and log into the run's folder. The idempotent producer lives for the
+ * whole run, and has a delivery time-out of 5 minutes. The other producer aborts some transactions. The checker judges
+ * their records by the same rules as all others.
+ */
 public final class Librdkafka implements AutoCloseable {
     /** What to tell people when {@link #find} finds nothing. */
     public static final String MISSING =

@@ -12,7 +12,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Schedules, moves and cancels {@link Reminders} with Kafka's producer. A third of the steps are transactions, and some of those abort. */
+/**
+ * Schedules, moves and cancels {@link Reminders} with Kafka's producer. A third of the steps are transactions, and some
+ * of those abort.
+ *
+ * <p>Due times are up to 3 s ahead. A record's timestamp counts as the time of its delivery.
+ */
 public final class ReminderWorkload extends Loop {
     private static final String NAME = "reminders";
     private static final int CHANGES_IN_A_STEP = 8;

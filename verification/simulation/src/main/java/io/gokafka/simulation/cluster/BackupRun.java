@@ -6,8 +6,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One run of backups: the usual workload is backed up again and again under faults. Then the topics are deleted, and some of the backups are
- * restored, the first of them under faults. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * Asks for backups all the time under the faults of the whole-broker simulation. The store is slow, loses answers and
+ * flips bits. Every listed backup must verify. Then up to three backups are restored, the first of them under faults.
+ * Each transaction must be whole or absent, and each input below the restored offset must have its result
+ * ({@code check/RestoredCluster}).
+ *
+ * <p>On real brokers, {@code BackupIT} moves money between accounts, and {@code StreamsBackupIT} goes on with a Streams
+ * application.
+ *
+ * <p>Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
 public final class BackupRun extends BrokersRun {
     private static final int RESTORES = 3;

@@ -11,8 +11,33 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One run of whole brokers: the cluster forms, faults come and go under load, service must return, and the logs must agree with what the
- * clients were told. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * One run of whole brokers: the cluster forms, faults come and go under load, service must return, and the logs must
+ * agree with what the clients were told. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ *
+ * <p>The clients are models. Each producer follows the retry rules of Kafka's Java client or of librdkafka
+ * ({@code kafka/Library}). All consumers follow Java's rules, and send no leader epochs. There are idempotent producers
+ * with five batches in flight, transactional producers of both protocols, processors in a classic or a consumer group,
+ * and a {@code read_committed} reader.
+ *
+ * <p>A run fails when one of these rules is broken:
+ *
+ * <ul>
+ *   <li>Each acknowledged record is stored once, at its offset, in the order of sending.
+ *   <li>A transaction takes effect as a whole or not at all, and as its producer was told. A replaced producer commits
+ *       nothing.
+ *   <li>The offsets of a transaction take effect with its commit, and never without it.
+ *   <li>Each input below the group's committed offset has one result. No other input has a result.
+ *   <li>The reader has seen the beginning of the final log, without a gap.
+ *   <li>No client gets an error after which its library gives up, raises its epoch or resets its offset. Only a
+ *       transaction's time-out or a newer producer may fence a producer.
+ *   <li>A broker that is gone for good is repaired with no command. In the end balance is at rest, and each topic is
+ *       even.
+ *   <li>No broker logs an error or an unexpected exception.
+ *   <li>After the faults, every client is served, no transaction stays open, and the voters of each partition have the
+ *       same commit index.
+ *   <li>Idle groups and transactional ids expire. A forgotten idempotent producer goes on. The logs still hold after
+ *       compaction has removed markers.
+ * </ul>
  */
 public final class ClusterRun extends BrokersRun {
     private static final int FAULTS = 10;

@@ -16,8 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One run of whole brokers with one lasting fault, which leaves each partition its majority. Clients must be served during the fault. Must be loaded
- * by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * Makes one lasting fault in a cluster of three or five brokers: a silent host, a broken link, three freezes, or syncs
+ * of 2 s. A cut goes in one direction or in both. Producers, transactions, consumers and queue workers must be served
+ * during the fault. The bound is 9 s for a cut and 5 s otherwise, and includes the clients' own pauses and timeouts. No
+ * stale leader may remain. A sick broker must lose its leadership, and a recovered disk must get its leadership back.
+ * The fault leaves each partition its majority.
+ *
+ * <p>Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
 public final class DowntimeRun extends BrokersRun {
     private static final Duration LENGTH = Duration.ofSeconds(20);

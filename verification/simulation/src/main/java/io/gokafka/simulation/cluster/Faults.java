@@ -15,7 +15,25 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Makes the faults of a scenario. Each fault has a thread that begins and ends the fault, so faults overlap. */
+/**
+ * Makes the faults of a scenario. Each fault has a thread that begins and ends the fault, so faults overlap.
+ *
+ * <ul>
+ *   <li>processes: loss of power of one broker or of all; SIGTERM; SIGSTOP of a broker, or of a coordinator's
+ *       followers; threads that wait up to 0.4 s for a processor
+ *   <li>network: brokers cut off and broken links, in both directions or one; lost and slow messages; requests that
+ *       arrive after their client has given up
+ *   <li>disks: slow, full; lost logs; a lost disk, after which the broker returns under its name, with or without a
+ *       removal
+ *   <li>time: one or two brokers away for up to two hours; wall clocks that jump by five minutes; two idle weeks
+ *   <li>changes: brokers join and leave; partitions are reassigned, also those of the internal topics
+ *   <li>balance, repair: both work during all faults, with delays of seconds; a broker stays down until its repair, and
+ *       returns or is gone for good; a broker is drained and restarted
+ * </ul>
+ *
+ * <p>Most faults begin while a broker serves a request, and hit that broker. Timers fire late during a long outage, in
+ * 40 rounds. So an outage of hours costs as much as a few simulated seconds, and every time-out and expiry fires.
+ */
 final class Faults {
     private static final long REQUEST_NANOS = 8_000_000;
     private static final Aim AT_WRITES =

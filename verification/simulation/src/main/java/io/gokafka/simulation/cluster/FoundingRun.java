@@ -16,9 +16,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One run of whole brokers that start for the first time under faults, and then lose disks. No operator gives a command. There must never
- * be two clusters ({@link OneCluster}), and no acknowledged record may be lost. Must be loaded by a
- * {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * One run of first starts and lost disks, in which no operator gives a command.
+ *
+ * <p>Three or five empty brokers start in any order, with one {@code join-addr} list or through a first broker.
+ * Meanwhile they crash, pause, are cut off, and one may lose its disk. Then two disks are lost in a row, in these ways:
+ *
+ * <ul>
+ *   <li>The broker returns with an empty disk, while another broker crashes.
+ *   <li>The old disk comes back later, and meets only a broker that lacks the latest records.
+ *   <li>A second process with the same name starts on another machine, first beside the member and then while the
+ *       member is cut off.
+ * </ul>
+ *
+ * <p>At the end all disks but one are lost, while the survivor is down or cut off. A run fails when two disks belong to
+ * different clusters, when an acknowledged record is lost, when a broker changes its number, or when a broker that
+ * should be refused goes on.
+ *
+ * <p>Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
 public sealed class FoundingRun extends BrokersRun permits MistakeRun {
     static final TopicPartition EVENTS = new TopicPartition("events", 0);

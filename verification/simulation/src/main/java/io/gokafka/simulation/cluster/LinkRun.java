@@ -28,9 +28,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One run of a link: a topic is copied and promoted under faults. The copy must have the source's batches at the source's offsets, no open
- * transaction, no memory of the source's producers, and the source's groups. One run in three promotes by force while the source is still written to. Must be
- * loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * One run of a link: a topic is copied and promoted under faults. The copy must have the source's batches at the
+ * source's offsets, no open transaction, no memory of the source's producers, and the source's groups. One run in three
+ * promotes by force while the source is still written to. Must be loaded by a
+ * {@link io.gokafka.simulation.loader.SimulationLoader}.
+ *
+ * <p>The seed fills the source with transactions, gaps of more than 2³¹ offsets, elections and outages. A consumer
+ * group and a queue of the source go forward, go back, and are deleted. The promoted topic must take a new producer
+ * that has a copied producer's id.
  */
 public final class LinkRun extends BrokersRun {
     private static final String LINK = "old";

@@ -12,8 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One run of whole brokers with an operator who makes {@link Mistakes}. Each acknowledged record is served, or the record is still on a disk and
- * the cluster says so. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * One run of whole brokers with {@link Mistakes}. An operator starts a clone, restores a snapshot, starts one or two
+ * brokers without their volumes, or swaps two volumes; or a leader's disk stalls. Each run has two of these. Some runs
+ * end with a snapshot that only a stopped broker can recognise. Each acknowledged record must be served, or be on a
+ * disk that {@code status} names.
+ *
+ * <p>Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
 public final class MistakeRun extends FoundingRun {
     /** For the class loader. */

@@ -9,8 +9,16 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * One short run of whole brokers with a share group. Faults follow each other closely, and aim at fetches and acknowledgements. Must be loaded by
- * a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * One short run of whole brokers with a share group. Faults follow each other closely, and aim at fetches and
+ * acknowledgements. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ *
+ * <p>The cluster has three or four brokers, two producers and four workers. The seed chooses the lock's duration, the
+ * delivery limit and the retry backoff. Each {@link io.gokafka.kit.queue.QueueRule} must hold, and no worker may get an
+ * error that Kafka's share consumer would throw from {@code poll}.
+ *
+ * <p>These runs rarely test the term fence of the stored state, because only a write that is under way for a whole
+ * election meets the fence. {@code QueueFailoverTest} and {@code ShareStatesTest} force that order; the safety patch is
+ * {@code Q1}.
  */
 public final class QueueRun extends BrokersRun {
     private static final int FAULTS = 6;

@@ -24,9 +24,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 /**
- * One run of {@code storage recover}: two of three or four brokers are lost under load, the survivors are recovered, the lost brokers return
- * and are fenced, and empty brokers take their places. The clients stay connected. The brokers are lost at a moment when the survivors have
- * every committed entry, so no record may be lost. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * One run of {@code storage recover}: two of three or four brokers are lost under load, the survivors are recovered,
+ * the lost brokers return and are fenced, and empty brokers take their places. The clients stay connected. The brokers
+ * are lost at a moment when the survivors have every committed entry, so no record may be lost. Must be loaded by a
+ * {@link io.gokafka.simulation.loader.SimulationLoader}.
+ *
+ * <p>The rules of exactly-once must hold too. Survivors that are behind, and interrupted recoveries, are in
+ * {@code RecoveryTest}, on real files.
  */
 public final class RecoveryRun extends BrokersRun {
     private static final int LOST = 2;

@@ -9,7 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One run of whole brokers with a schedule topic. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}. */
+/**
+ * One run of whole brokers with a schedule topic. Must be loaded by a
+ * {@link io.gokafka.simulation.loader.SimulationLoader}.
+ *
+ * <p>The cluster has three or four brokers, and the topic has three partitions. Two producers schedule, move and cancel
+ * keys, often within 60 ms of the due time. Some changes are in committed, aborted or abandoned transactions.
+ * Compaction runs each second, with a {@code delete.retention.ms} of up to 3 s. {@link ScheduleHistory} has the rules.
+ *
+ * <p>A third of the runs have a small {@code schedule-max-waiting}, and kill a leader so that its successor's index
+ * overflows. In half of the runs, one leader's clock is 3 s ahead or five minutes off; no other clock jumps. With a
+ * clock that is ahead, the rules allow 500 ms, because brokers compare their clocks by messages.
+ */
 public final class ScheduleRun extends BrokersRun {
     private static final int FAULTS = 8;
     private static final String MAX_WAITING = "schedule-max-waiting";

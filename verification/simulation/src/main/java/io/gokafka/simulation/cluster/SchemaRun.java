@@ -17,8 +17,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * One run of the schema registry: clients register and delete schemas through any broker, under faults. {@link SchemaLedger} judges the
- * answers. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * One run of the schema registry: clients register and delete schemas through any broker, under faults.
+ * {@link SchemaLedger} judges the answers. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ *
+ * <p>The run has four clients. An id must have one meaning, every broker must find an answered version at once, no
+ * answered version may be lost, and each subject's versions must be compatible. The long test {@code RegistryKillIT}
+ * races registrations over HTTP on three real brokers, and kills the brokers meanwhile.
  */
 public final class SchemaRun extends BrokersRun {
     private static final int CLIENTS = 4;

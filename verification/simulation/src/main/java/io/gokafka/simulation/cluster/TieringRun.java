@@ -18,8 +18,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One run of tiered storage: the usual workload on tiered topics, and a topic whose records are deleted, under faults of the brokers and the store.
- * Every other seed makes backups too. Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
+ * Runs the whole-broker workload on tiered topics, whose records leave the disks within seconds. The store fails as for
+ * backups, and may be down altogether. A further topic is read from any replica, searched by time, shortened, and
+ * switched off and on; in one run of ten its list gets indexes. Half of the runs make and restore backups. No undeleted
+ * record may be out of range or missing, no orphaned object may stay, and no fault may pass for a recovery.
+ *
+ * <p>{@code TieredDamageTest} has missing objects, and {@code TieredBackupsTest} has restored data directories.
+ * {@code TieringIT} refills a killed broker, with each storage and consensus plugin.
+ *
+ * <p>Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
  */
 public final class TieringRun extends BrokersRun {
     /** Longer than a new leader of the metadata waits for the backups of earlier leaders. */
