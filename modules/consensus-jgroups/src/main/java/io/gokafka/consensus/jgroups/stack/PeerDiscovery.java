@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Message;
@@ -33,11 +35,22 @@ final class PeerDiscovery extends TCPPING {
     private final BrokerId self;
     private final AddressBook book;
     private final QuietTcp tcp;
+    private final LongSupplier nanoTime;
+    private final Executor afterLook;
 
     PeerDiscovery(BrokerId self, AddressBook book, QuietTcp tcp) {
+        this(self, book, tcp, System::nanoTime, check -> {
+            var _ = tcp.getTimer().schedule(check, FIRST_LOOK_MS, TimeUnit.MILLISECONDS);
+        });
+    }
+
+    /** The executor runs each task after {@link #FIRST_LOOK_MS}. */
+    PeerDiscovery(BrokerId self, AddressBook book, QuietTcp tcp, LongSupplier nanoTime, Executor afterLook) {
         this.self = self;
         this.book = book;
         this.tcp = tcp;
+        this.nanoTime = nanoTime;
+        this.afterLook = afterLook;
         setId(ID_OF_TCPPING);
         initial_hosts_set_programmatically = true;
         setPortRange(0);
@@ -85,7 +98,7 @@ final class PeerDiscovery extends TCPPING {
         clearDynamicHostList(); // the inherited list keeps each address that a peer ever had
         super.findMembers(members, initialDiscovery, responses);
         if (initialDiscovery) {
-            endFirstLook(responses, System.nanoTime() + PeerHandshakes.ALLOWANCE.toNanos(), tcp.connectsByTls());
+            endFirstLook(responses, nanoTime.getAsLong() + PeerHandshakes.ALLOWANCE.toNanos(), tcp.connectsByTls());
         }
     }
 
@@ -93,19 +106,19 @@ final class PeerDiscovery extends TCPPING {
      * Ends the first look after {@link #FIRST_LOOK_MS}. A TLS handshake prolongs the look, so that the peer has that time after its
      * handshake. Otherwise this broker would form a view of its own, which must be merged later.
      *
-     * @param latest the {@link System#nanoTime} from which the look is not prolonged
+     * @param latest the {@link #nanoTime} from which the look is not prolonged
      * @param wasShakingHands whether a handshake may have been under way since the previous check
      */
     private void endFirstLook(Responses responses, long latest, boolean wasShakingHands) {
         Runnable check = () -> {
             boolean isShakingHands = tcp.handshakes().isAnyUnderWay();
-            if ((isShakingHands || wasShakingHands) && System.nanoTime() - latest < 0) {
+            if ((isShakingHands || wasShakingHands) && nanoTime.getAsLong() - latest < 0) {
                 endFirstLook(responses, latest, isShakingHands);
             } else {
                 responses.done();
             }
         };
-        var _ = timer.schedule(check, FIRST_LOOK_MS, TimeUnit.MILLISECONDS);
+        afterLook.execute(check);
     }
 
     private Set<BrokerId> present() {

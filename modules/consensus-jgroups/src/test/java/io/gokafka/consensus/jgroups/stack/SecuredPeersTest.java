@@ -32,7 +32,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +44,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509TrustManager;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.util.DefaultSocketFactory;
 import org.jgroups.util.SocketFactory;
 import org.jgroups.util.Util;
@@ -68,6 +73,7 @@ class SecuredPeersTest {
     private final AtomicInteger accepted = new AtomicInteger();
     private final AtomicBoolean ranOnCarrier = new AtomicBoolean();
     private volatile Duration handshake = Duration.ZERO;
+    private volatile CompletableFuture<Boolean> handshakeMayEnd = CompletableFuture.completedFuture(true);
 
     @BeforeAll
     static void makeCertificate(@TempDir Path folder) throws Exception {
@@ -83,6 +89,7 @@ class SecuredPeersTest {
 
     @AfterEach
     void close() {
+        handshakeMayEnd.complete(true);
         channels.forEach(JChannel::close);
     }
 
@@ -98,12 +105,32 @@ class SecuredPeersTest {
         }
     }
 
+    /** The test is the timer of b's look for peers. Broker a does not call b, because two calls at once lose their first messages. */
     @Test
     void startingBrokerJoinsItsPeerInsteadOfFormingAViewOfItsOwn() throws Exception {
-        join("a", first, "b", second);
+        channel("a", first, Map.of(), PeerDiscovery::new).connect("test");
         warmUp();
-        handshake = COLD;
-        assertEquals(2, join("b", second, "a", first).getView().size());
+        handshakeMayEnd = new CompletableFuture<>();
+        BlockingQueue<Runnable> checks = new LinkedBlockingQueue<>();
+        JChannel b = channel(
+                "b",
+                second,
+                Map.of(new BrokerId("a"), first),
+                (self, book, tcp) -> new PeerDiscovery(self, book, tcp, () -> 0, checks::add));
+        b.getProtocolStack().<GMS>findProtocol(GMS.class).setJoinTimeout(60_000);
+        QuietTcp transport = (QuietTcp) b.getProtocolStack().getTransport();
+        FutureTask<Integer> members =
+                new FutureTask<>(() -> b.connect("test").getView().size());
+        Thread.ofPlatform().daemon().start(members);
+
+        Await.until("the handshake has begun", transport.handshakes()::isAnyUnderWay);
+        for (int look = 0; look < 3; look++) {
+            checks.take().run();
+            assertFalse(checks.isEmpty(), "the look has ended during the handshake");
+        }
+        handshakeMayEnd.complete(true);
+
+        assertEquals(2, members.get());
     }
 
     @Test
@@ -190,6 +217,16 @@ class SecuredPeersTest {
     }
 
     private JChannel join(String name, HostPort address, String peer, HostPort peerAddress) throws Exception {
+        return channel(name, address, Map.of(new BrokerId(peer), peerAddress), PeerDiscovery::new)
+                .connect("test");
+    }
+
+    private interface DiscoveryFactory {
+        PeerDiscovery create(BrokerId self, AddressBook book, QuietTcp tcp);
+    }
+
+    private JChannel channel(String name, HostPort address, Map<BrokerId, HostPort> peers, DiscoveryFactory discovery)
+            throws Exception {
         QuietLogs.apply();
         JGroupsSettings settings = JGroupsSettings.of(Settings.defaults(), security());
         QuietTcp tcp = BrokerStack.transport(address, settings);
@@ -197,13 +234,13 @@ class SecuredPeersTest {
         OwnAddress own =
                 new OwnAddress(tcp.getBindAddr(), Optional.empty(), Resolver.SYSTEM, System::nanoTime, _ -> {});
         AddressBook book = new AddressBook(own, Resolver.SYSTEM, System::nanoTime, Runnable::run);
-        book.peers(Map.of(new BrokerId(peer), peerAddress));
+        book.peers(peers);
         book.lookUpFirst();
         BrokerId self = new BrokerId(name);
-        JChannel channel = new JChannel(BrokerStack.protocols(tcp, new PeerDiscovery(self, book, tcp), settings));
+        JChannel channel = new JChannel(BrokerStack.protocols(tcp, discovery.create(self, book, tcp), settings));
         channels.add(channel);
         channel.addAddressGenerator(() -> RaftIds.newAddress(self));
-        return channel.connect("test");
+        return channel;
     }
 
     private SocketFactory remembering(SocketFactory sockets) {
@@ -238,6 +275,7 @@ class SecuredPeersTest {
         public void checkServerTrusted(X509Certificate[] chain, String type) {
             ranOnCarrier.compareAndSet(false, Thread.currentThread().isVirtual());
             Util.sleep(handshake.toMillis());
+            handshakeMayEnd.join();
         }
 
         @Override
