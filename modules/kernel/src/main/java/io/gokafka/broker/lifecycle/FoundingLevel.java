@@ -49,13 +49,28 @@ record FoundingLevel(ClientTransport connections, String transport, Offer own) {
     /** A founder that does not answer may be of an earlier version. {@code LevelUpgrade} raises the level later in that case. */
     FeatureLevel among(List<DescribeFounding.Founder> founders) {
         int lowest = FeatureLevel.FOUNDING.number();
-        int level = own.level();
+        int level = allowedBy(own);
         for (DescribeFounding.Founder founder : founders) {
             if (level > lowest && !founder.id().equals(own.broker())) {
-                level = Math.clamp(ask(founder).map(Offer::level).orElse(lowest), lowest, level);
+                level = Math.clamp(ask(founder).map(FoundingLevel::allowedBy).orElse(lowest), lowest, level);
             }
         }
         return FeatureLevel.common(level);
+    }
+
+    /** Warns of a held level: the setting is meant for upgrades, and gets here in a copied configuration file. */
+    private static int allowedBy(Offer offer) {
+        if (offer.equals(Offer.of(offer.broker(), true))) {
+            LOG.log(
+                    Level.WARNING,
+                    "this new cluster begins at feature level {0} of {1}, and its default storage is file, because {2}"
+                            + " has hold-feature-level=true. Run ''gokafka brokers raise-level'' to get all features."
+                            + " To change the storage, see docs/operations/storage.md#change-the-storage-plugin",
+                    offer.level(),
+                    FeatureLevel.NEWEST.number(),
+                    offer.broker());
+        }
+        return offer.level();
     }
 
     private Optional<Offer> ask(DescribeFounding.Founder founder) {

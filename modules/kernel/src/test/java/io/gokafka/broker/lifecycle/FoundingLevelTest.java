@@ -7,6 +7,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.Map;
@@ -62,6 +63,22 @@ final class FoundingLevelTest {
         offers("b", B, true);
         offers("c", C, false);
         assertEquals(FeatureLevel.FOUNDING, level(false));
+    }
+
+    @Test
+    void onlyAHeldLevelCausesAWarning() {
+        try (Logged log = Logged.of(FoundingLevel.class)) {
+            offers("b", B, false);
+            assertEquals(FeatureLevel.FOUNDING, level(false), "c does not answer");
+            assertEquals(0, log.count("hold-feature-level"));
+
+            assertEquals(FeatureLevel.FOUNDING, level(true));
+            assertEquals(1, log.count("hold-feature-level"));
+
+            offers("c", C, true);
+            assertEquals(FeatureLevel.FOUNDING, level(false));
+            assertEquals(2, log.count("hold-feature-level"));
+        }
     }
 
     @Test
