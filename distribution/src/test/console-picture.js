@@ -1,4 +1,4 @@
-// Takes the picture of the console that the README shows: node console-picture.js ADDRESS FILE
+// Takes a picture of the console for the manual, once the page shows TEXT: node console-picture.js ADDRESS TEXT FILE
 const { chromium } = require('playwright-core');
 
 (async () => {
@@ -6,8 +6,8 @@ const { chromium } = require('playwright-core');
   const browser = await chromium.launch({ executablePath });
   const page = await browser.newPage({ viewport: { width: 1100, height: 620 } });
   await page.goto(process.argv[2]);
-  await page.getByText('node3').first().waitFor();
+  await page.getByText(process.argv[3]).first().waitFor();
   await page.waitForFunction(() => !document.querySelector('[aria-busy]'));
-  await page.screenshot({ path: process.argv[3] });
+  await page.screenshot({ path: process.argv[4] });
   await browser.close();
 })();

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Follows docs/start/tutorial.md on the built image, and runs the examples for Kafka's clients.
-#   first-steps.sh [--picture]     --picture also makes docs/start/console.png again
+#   first-steps.sh [--picture]     --picture also takes the manual's pictures of the console again
 # In the tutorial, each line of a text block must be in the output of the sh block before it; "..." stands for any text.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
@@ -66,6 +66,11 @@ schedules() {
   grep -q '^Waiting: *0$' out || fail "a cancelled or moved reminder still waits"
 }
 
+picture() { # PAGE TEXT FILE
+  node "$root/distribution/src/test/console-picture.js" "http://127.0.0.1:8080/#/$1" "$2" console.png
+  pngquant --force --strip --output "$root/$3" 64 console.png
+}
+
 run() { # BLOCK
   case $1 in
     "./gokafka cluster"*)
@@ -112,6 +117,7 @@ done
 examples
 schedules
 if [ "${1:-}" = --picture ]; then
-  node "$root/distribution/src/test/console-picture.js" http://127.0.0.1:8080/ console.png
-  pngquant --force --strip --output "$root/docs/start/console.png" 64 console.png
+  picture "" node3 docs/start/console.png
+  picture topics/orders/messages coffee docs/pictures/console-records.png
+  picture groups/billing orders docs/pictures/console-group.png
 fi
