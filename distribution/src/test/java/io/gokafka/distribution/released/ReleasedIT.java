@@ -38,7 +38,7 @@ class ReleasedIT {
     private static final boolean RELEASES = Boolean.getBoolean("gokafka.release");
 
     private static final Pattern COMPLETED_FLAG = Pattern.compile("__gokafka_in ([a-z -]+)' -l (\\S+)");
-    private static final Pattern DOCUMENTED_SETTING = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
+    private static final Pattern DOCUMENTED_SETTING = Pattern.compile("(?m)^#([a-z0-9.-]+)=");
 
     private static List<Class<?>> typesOfTestBroker = List.of();
 
@@ -84,12 +84,12 @@ class ReleasedIT {
                 COMPLETED_FLAG.matcher(completion).results().map(flag -> flag.group(1) + " --" + flag.group(2)));
     }
 
-    /** {@code ConfigReferenceTest} keeps the page equal to the settings that a broker takes. */
+    /** {@code ConfigReferenceTest} keeps the file equal to the settings that a broker takes. */
     @Test
     void settingsStay() throws IOException {
-        String page = Files.readString(Image.home().resolve("docs/reference/configuration.md"));
+        String file = Files.readString(Image.home().resolve("conf/gokafka.properties"));
         assertStillOffered(
-                "settings.txt", DOCUMENTED_SETTING.matcher(page).results().map(row -> row.group(1)));
+                "settings.txt", DOCUMENTED_SETTING.matcher(file).results().map(row -> row.group(1)));
     }
 
     private static List<Class<?>> exportedTypes() throws Exception {

@@ -1,5 +1,6 @@
 package io.gokafka.cli;
 
+import static java.util.function.Predicate.not;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,8 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,7 @@ class CommandReferenceTest {
     private static final Path PAGE = Path.of("../../docs/reference/cli.md");
     private static final String MARKER =
             "<!-- The rest is generated from the commands' classes. See \"Add a command\" in docs/development/extending.md. -->\n";
+    private static final int LONG_TABLE = 5;
     private static final String FLAG = "--[a-z][a-z0-9-]*";
 
     /** What a flag's plain description has of code: quoted text, flags, and words that Markdown would change. */
@@ -84,13 +86,37 @@ class CommandReferenceTest {
         String summary = spec.arguments().isEmpty()
                 ? Help.sentence(spec.summary())
                 : "`" + spec.name() + " " + spec.arguments() + "`: " + spec.summary() + ".\n";
-        String rows = spec.flagsWithLetters().stream()
+        return "\n### `" + spec.name() + "`\n\n" + summary + "\n"
+                + String.join("\n", spec.examples()).indent(4) + flags(spec) + prose(spec.details());
+    }
+
+    /** A command that has all flags of an earlier command links to that command, and lists only its further flags. */
+    private static String flags(CommandSpec spec) {
+        List<String> own = rows(spec);
+        Optional<CommandSpec> earlier = Commands.all().stream()
+                .takeWhile(other -> !other.name().equals(spec.name()))
+                .filter(other -> other.chapter() == spec.chapter())
+                .filter(other -> rows(other).size() >= LONG_TABLE && own.containsAll(rows(other)))
+                .findFirst();
+        if (earlier.isEmpty()) {
+            return table(own);
+        }
+        String name = earlier.get().name();
+        List<String> further =
+                own.stream().filter(not(rows(earlier.get())::contains)).toList();
+        return "\nThe command takes the flags of [`" + name + "`](#" + name.replace(' ', '-') + ")"
+                + (further.isEmpty() ? ".\n" : ", and also:\n") + table(further);
+    }
+
+    private static String table(List<String> rows) {
+        return rows.isEmpty() ? "" : "\n| flag | meaning |\n| --- | --- |\n" + String.join("", rows);
+    }
+
+    private static List<String> rows(CommandSpec spec) {
+        return spec.flagsWithLetters().stream()
                 .filter(flag -> !flag.isCommon())
                 .map(CommandReferenceTest::row)
-                .collect(Collectors.joining());
-        return "\n### `" + spec.name() + "`\n\n" + summary + "\n"
-                + String.join("\n", spec.examples()).indent(4)
-                + (rows.isEmpty() ? "" : "\n| flag | meaning |\n| --- | --- |\n" + rows) + prose(spec.details());
+                .toList();
     }
 
     private static String row(Flag flag) {

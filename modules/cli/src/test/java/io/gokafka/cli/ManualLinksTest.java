@@ -1,5 +1,6 @@
 package io.gokafka.cli;
 
+import static java.util.function.Predicate.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,12 +14,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every page and heading that the manual, a message or a comment names exists. */
+/** Every page and heading that the manual, a message or a comment names exists. Every alert and metric has its page. */
 class ManualLinksTest {
     private static final Path ROOT = root();
     private static final Path DOCS = ROOT.resolve("docs");
@@ -44,6 +46,7 @@ class ManualLinksTest {
     private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
+    private static final Pattern QUOTED_METRIC = Pattern.compile("[\"`]((?:gokafka|kafka|process|jvm)_\\w+)[\"`]");
     private static final Pattern RUNBOOK = Pattern.compile("runbook_url: docs/incidents/(\\S+)");
     private static final Pattern PAGE_IN_SOURCE = Pattern.compile(
             "(?<![\\w/])(?:\\.\\./|root/|/usr/share/doc/gokafka/)?(docs/[\\w/-]+\\.(?:md|png)(?:#[\\w-]+)?)");
@@ -96,6 +99,34 @@ class ManualLinksTest {
                     rows.stream().anyMatch(row -> row.contains("`" + alert + "`") && row.contains(link)),
                     "troubleshooting.md needs a row with " + alert + " and a link to " + runbook.group(1));
         }
+    }
+
+    /** The sources are read, because a running broker lacks the metrics of the features that are not in use. */
+    @Test
+    void referenceHasExactlyTheMetricsThatTheSourcesDeclare() throws IOException {
+        Set<String> declared = new TreeSet<>();
+        for (Path file : filesBelow(ROOT.resolve("modules"))) {
+            if (ROOT.relativize(file).toString().matches(".*/src/main/.*\\.java")) {
+                declared.addAll(metrics(file));
+            }
+        }
+        List<String> documented = metrics(DOCS.resolve("reference/metrics.md"));
+
+        assertFalse(declared.isEmpty(), "no metric was found");
+        assertEquals(
+                List.of(), declared.stream().filter(not(documented::contains)).toList(), "add these to metrics.md");
+        assertEquals(
+                List.of(),
+                documented.stream().filter(not(declared::contains)).toList(),
+                "remove these from metrics.md");
+    }
+
+    private static List<String> metrics(Path file) throws IOException {
+        return QUOTED_METRIC
+                .matcher(text(file))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     /** A link in the file {@code source}. The anchor is empty when the link names no heading. */

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -91,6 +92,16 @@ class ConfigReferenceTest {
         - An empty value leaves a key unset, if the key is unset by default.
         """.formatted(REWRITE);
 
+    private static final String TWIN_SECTION = "Consensus `jgroups-raft`";
+    private static final String TWIN_TEXT = """
+
+        ## %s
+
+        This plugin has the keys and the defaults of [`jgroups`](#consensus-jgroups), with the prefix `consensus.jgroups-raft.` in place of `consensus.jgroups.`.
+        """.formatted(TWIN_SECTION);
+
+    private static final String OLD_LAYOUT_KEY = "storage.rocksdb.min-blob";
+
     private static final String PROPERTIES = """
         gokafka's configuration: every key, explained, with its default. A key is set by removing the # before it.
 
@@ -101,7 +112,25 @@ class ConfigReferenceTest {
 
     @Test
     void referenceSaysWhatTheKeysSay() throws IOException {
-        compare(root().resolve("docs/reference/configuration.md"), ConfigReference.markdown(MARKDOWN, sections()));
+        List<Section> tables = sections().stream()
+                .filter(section -> !section.title().equals(TWIN_SECTION))
+                .toList();
+
+        compare(
+                root().resolve("docs/reference/configuration.md"),
+                ConfigReference.markdown(MARKDOWN, tables) + TWIN_TEXT);
+    }
+
+    /** The reference has one table for both plugins. */
+    @Test
+    void consensusPluginsDifferOnlyInThePrefixOfTheirKeys() {
+        assertEquals(tableWithoutPrefix("jgroups"), tableWithoutPrefix("jgroups-raft"));
+    }
+
+    private static String tableWithoutPrefix(String consensus) {
+        Section section =
+                new Section("", Plugins.discover(List.of()).consensus(consensus).settings());
+        return ConfigReference.markdown("", List.of(section)).replace("consensus." + consensus + ".", "");
     }
 
     @Test
@@ -180,12 +209,17 @@ class ConfigReferenceTest {
         sections.add(new Section(
                 "Transport `kafka`: for Kafka clients",
                 plugins.transport("kafka").settings()));
+        List<ConfigKey<?>> rocksdb = plugins.storage("rocksdb").settings();
+        Predicate<ConfigKey<?>> old = key -> key.name().equals(OLD_LAYOUT_KEY);
+        sections.add(new Section(
+                "Storage `rocksdb`", rocksdb.stream().filter(old.negate()).toList()));
         sections.add(new Section("Storage `file`", plugins.storage("file").settings()));
-        sections.add(new Section("Storage `rocksdb`", plugins.storage("rocksdb").settings()));
+        sections.add(new Section(
+                "Storage `rocksdb`: the layout from before feature level 13",
+                rocksdb.stream().filter(old).toList()));
         sections.add(
                 new Section("Consensus `jgroups`", plugins.consensus("jgroups").settings()));
-        sections.add(new Section(
-                "Consensus `jgroups-raft`", plugins.consensus("jgroups-raft").settings()));
+        sections.add(new Section(TWIN_SECTION, plugins.consensus("jgroups-raft").settings()));
         return sections;
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * the next round begins where the last one was noted.
  *
  * <p>What comes of it does not depend on how many rounds there are, for a record goes only when a later one of its key is there or its
- * time is over, and neither changes: see {@code docs/development/internals.md}.
+ * time is over, and neither changes: see {@code docs/development/compaction-internals.md}.
  *
  * <p>Threading: for one thread.
  */

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 
 /**
  * Compacts a partition. The leader proposes a compaction mark, and every replica compacts its own log once the mark is committed. See
- * {@code docs/development/internals.md}.
+ * {@code docs/development/compaction-internals.md}.
  *
  * <p>Threading: safe for use by several threads.
  */

@@ -12,7 +12,7 @@ public final class IntegrityKeys {
             0,
             1L << 40,
             "With less free space on the disk of data-dir, the broker refuses records; reads continue. The"
-                    + " reserve is at most a twentieth of the disk. 0 disables the reserve.");
+                    + " reserve is at most 5% of the disk. 0 disables the reserve.");
 
     public static final ConfigKey<Long> SCRUB_RATE = ConfigKey.bytes(
             "scrub-rate",

@@ -10,7 +10,7 @@ public final class PluginKeys {
             "rocksdb",
             "The name of the storage plugin. \"gokafka plugins list\" shows the installed plugins. A data"
                     + " directory keeps the storage that wrote it, also without this setting."
-                    + " Without this setting, a new directory gets file in a cluster of an earlier version, with any storage.file setting, and where RocksDB cannot run.");
+                    + " Without this setting, a new directory gets its cluster's default. Each start logs the storage with the reason.");
 
     /** The consensus of a new cluster whose founders do not set one. */
     public static final String DEFAULT_CONSENSUS = "jgroups";

@@ -26,7 +26,7 @@ public final class LinksDeleteCommand implements Command {
     @Parameter(
             names = "--delete-copies",
             order = 1,
-            description = "Permanently delete the topics that are not promoted")
+            description = "Permanently delete the copies (mirror topics) that are not promoted")
     private boolean deleteCopies;
 
     @ParametersDelegate

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** Promotes copies, and waits until they are writable. The cluster completes a promotion also when this command ends first. */
 @Declaration(
         arguments = "NAME",
-        summary = "make copies writable, once they have caught up",
+        summary = "make copies (mirror topics) writable, once caught up",
         examples = "gokafka links promote old --topics 'orders*'",
         details = """
                 The command [promotes](docs/reference/links.md#promotion) the mirror topics that `--topics

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 @Declaration(summary = "list the work queues with their jobs", examples = "gokafka queues list", details = """
                 The list has all share groups with their topics, workers and
-                [figures](docs/reference/metrics.md#queues).
+                [counts](docs/reference/metrics.md#queues).
                 """)
 public final class QueuesListCommand extends ClientCommand {
     @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 @Declaration(
         arguments = "DIR",
-        summary = "list, read or delete the data that a broker has set aside",
+        summary = "list, read or delete set-aside (quarantined) data",
         examples = "gokafka storage set-aside ./data/node1",
         details = """
                 DIR is the broker's `data-dir`. The command lists [what the broker has

@@ -54,14 +54,14 @@ public record RocksSettings(
             "256MiB",
             4L << 20,
             64L << 30,
-            "The index is flushed after so many bytes of the shared log; a start after a crash reads those bytes again. With a database of whole logs: the size of the write-ahead log.");
+            "The index is flushed after so many bytes of the shared log; a start after a crash reads those bytes again.");
 
     public static final ConfigKey<Long> MIN_BLOB = ConfigKey.bytes(
             "storage.rocksdb.min-blob",
             "1KiB",
             0,
             1L << 30,
-            "Only for a database of whole logs: batches of at least this size go to blob files, and smaller batches to the tables.");
+            "Only for a database of whole logs: batches of at least this size go to blob files, and smaller batches to the tables. In such a database, storage.rocksdb.max-wal is the size of the write-ahead log.");
 
     public static final ConfigKey<Long> FILE_SIZE = ConfigKey.bytes(
             "storage.rocksdb.file-size",

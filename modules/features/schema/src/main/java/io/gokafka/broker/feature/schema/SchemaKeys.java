@@ -14,7 +14,7 @@ public final class SchemaKeys {
             "registry-addr",
             "",
             "host:port",
-            "Where the schema registry's REST API answers, as 127.0.0.1:8081. Unset, no port is opened; commands, the console and the Java client use the registry all the same.",
+            "Where the schema registry's REST API answers, as 127.0.0.1:8081. Unset, no port is opened; commands, the console and gokafka's Java client use the registry all the same.",
             text -> text.isEmpty() ? Optional.empty() : Optional.of(HostPort.parse(text)));
 
     static final ConfigKey<Long> MAX_BYTES = ConfigKey.bytes(
