@@ -268,7 +268,7 @@ public final class ClusterCommand implements Command {
         String gokafka = shown(launcher);
         String first = "localhost:" + nodes.getFirst().grpc().port();
         out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"
-                + table.render() + "\nThe console: http://" + nodes.getFirst().http() + "/\n"
+                + table.render() + "\nThe console: " + scheme + nodes.getFirst().http() + "/\n"
                 + "\nNow, in another terminal:\n\n"
                 + "  " + gokafka + " produce " + first + " greetings 0 \"first message\"\n"
                 + "  " + gokafka + " consume " + first + " greetings 0\n"
