@@ -16,6 +16,7 @@ touch "$site/.manual"
 
 PYTHONDONTWRITEBYTECODE=1 NO_MKDOCS_2_WARNING=1 "$tools/python/bin/mkdocs" build --strict -f "$here/mkdocs.yml" -d "$site"
 cp "$tools/node_modules/iframe-worker/shim/index.js" "$site/assets/iframe-worker.js"
+cp "$here/tables.css" "$site/assets/"
 cp "$root/LICENSE" "$site/"
 cp "$tools/node_modules/iframe-worker/LICENSE" "$site/assets/LICENSE-iframe-worker"
 cat "$tools"/python/lib/python3.??/site-packages/mkdocs_material-*/licenses/LICENSE >"$site/assets/LICENSE-mkdocs-material"

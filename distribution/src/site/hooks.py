@@ -12,6 +12,8 @@ UPWARD_LINK = re.compile(r"\[([^][]*)]\((\.\./[^)#\s]*)(#[^)\s]*)?\)")
 LIST_MARKER = re.compile(r" *((?:\d+\.|[-*]) )")
 TABLE_ROW = re.compile(r"(?m)^ *\|.*\|$")
 CODE = re.compile(r"`[^`]*`")
+# The search should name a task before a design that has the same words.
+SEARCH_BOOSTS = {"start": 2, "guides": 2, "operations": 2, "development": 0.2}
 
 
 def on_config(config):
@@ -30,6 +32,7 @@ def on_config(config):
 
 
 def on_page_markdown(markdown, page, config, **_):
+    page.meta["search"] = {"boost": SEARCH_BOOSTS.get(page.file.src_uri.split("/")[0], 1)}
     source = Path(page.file.abs_src_path)
     docs = Path(config.docs_dir).resolve()
     markdown = UPWARD_LINK.sub(lambda link: site_link(link, source, docs), markdown)

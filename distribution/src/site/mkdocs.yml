@@ -2,6 +2,7 @@
 site_name: gokafka
 docs_dir: ../../../docs
 hooks: [hooks.py]
+extra_css: [assets/tables.css]
 
 theme:
   name: material
