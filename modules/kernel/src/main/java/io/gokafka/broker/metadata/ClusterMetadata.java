@@ -1,9 +1,7 @@
 package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.Consensus;
-import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterGroupConfig;
@@ -24,8 +22,6 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.ScramCredential;
-import io.gokafka.api.storage.LogConfig;
-import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.config.ConsensusNames;
@@ -33,12 +29,8 @@ import io.gokafka.broker.limit.FairShares;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.partition.Replica;
-import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.state.ReplayLog;
-import io.gokafka.broker.state.StateMachine;
 import io.gokafka.broker.topic.TopicConfig;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -46,9 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -85,7 +74,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
         this.defaults = defaults;
         this.retention = retention;
         this.topics = new TopicPolicy(defaults, retention, consensus::reachable);
- this.log = new MetadataLog(storage, consensus, clock, latest::publish);
+        this.log = new MetadataLog(storage, consensus, clock, latest::publish);
     }
 
     /** Opens the store; nothing is replayed before {@link #open}, except the snapshot. */

@@ -4,54 +4,19 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
-import io.gokafka.api.request.AlterAcls;
-import io.gokafka.api.request.AlterBrokerConfig;
-import io.gokafka.api.request.AlterGroupConfig;
-import io.gokafka.api.request.AlterQuotas;
-import io.gokafka.api.request.AlterReplicationFactor;
-import io.gokafka.api.request.AlterThrottle;
-import io.gokafka.api.request.AlterTopicConfig;
-import io.gokafka.api.request.AlterUser;
-import io.gokafka.api.request.CreatePartitions;
-import io.gokafka.api.request.CreateTopic;
-import io.gokafka.api.request.DeleteTopic;
-import io.gokafka.api.request.DescribeFounding;
-import io.gokafka.api.request.InitProducer;
-import io.gokafka.api.request.JoinCluster;
-import io.gokafka.api.request.ListReassignments;
-import io.gokafka.api.request.MoveReplicas;
-import io.gokafka.api.request.ReassignPartition;
-import io.gokafka.api.request.ReportLeaders;
-import io.gokafka.api.security.ResourceType;
-import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
-import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
-import io.gokafka.broker.config.ConsensusNames;
-import io.gokafka.broker.limit.FairShares;
-import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
-import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.StateMachine;
-import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Opens, replays and reopens this broker's replica of the metadata's log. {@link ClusterMetadata} documents the methods.
@@ -73,7 +38,11 @@ final class MetadataLog implements AutoCloseable {
     private volatile List<BrokerId> initialVoters = List.of();
 
     MetadataLog(Storage storage, Consensus consensus, InstantSource clock, Consumer<IndexedImage> onImage) {
-        this.storage = storage; this.consensus = consensus; this.clock = clock; this.onImage = onImage; this.life = begin();
+        this.storage = storage;
+        this.consensus = consensus;
+        this.clock = clock;
+        this.onImage = onImage;
+        this.life = begin();
     }
 
     /** A replica and its replayed state. A damaged log gets a new pair. */
@@ -107,16 +76,16 @@ final class MetadataLog implements AutoCloseable {
         }
     }
 
-void open(List<BrokerId> voters, boolean mayBeNew) {
+    void open(List<BrokerId> voters, boolean mayBeNew) {
         initialVoters = List.copyOf(voters);
         replica().openPrompt(consensus, initialVoters, () -> mayBeNew);
-}
+    }
 
-void onFault(Consumer<Throwable> listener) {
+    void onFault(Consumer<Throwable> listener) {
         onFault = listener;
-}
+    }
 
-void reopen(List<BrokerId> voters, Runnable meanwhile) {
+    void reopen(List<BrokerId> voters, Runnable meanwhile) {
         try {
             life.close();
         } catch (RuntimeException e) {
@@ -132,30 +101,34 @@ void reopen(List<BrokerId> voters, Runnable meanwhile) {
             next.close();
             throw e;
         }
-}
+    }
 
-List<BrokerId> voters() {
+    List<BrokerId> voters() {
         return replica()
                 .status()
                 .map(GroupStatus::voters)
                 .filter(voters -> !voters.isEmpty())
                 .orElse(initialVoters);
-}
+    }
 
-Replica replica() {
+    Replica replica() {
         return life.replica();
-}
+    }
 
-boolean isLeader() {
+    boolean isLeader() {
         return life.machine().isLeaderReady();
-}
+    }
 
     <T> CompletableFuture<T> decide(Function<ClusterState, Decision<T>> operation) {
         return life.machine().decide(KEY, operation);
     }
 
+    <T> CompletableFuture<T> readConfirmed(Function<ClusterState, T> read) {
+        return life.machine().readConfirmed(read);
+    }
 
-<T> CompletableFuture<T> readConfirmed(Function<ClusterState, T> read) { return life.machine().readConfirmed(read); }
-
-@Override public void close() { life.close(); }
+    @Override
+    public void close() {
+        life.close();
+    }
 }

@@ -21,11 +21,14 @@ import java.util.stream.Collectors;
  * <p>Threading: safe for use by several threads; nothing waits.
  */
 public final class PartitionLimit {
-    /** The heap of an idle replica, with its part of the metadata and of the statistics. */
-    private static final int REPLICA_BYTES = 16 << 10;
+    /**
+     * An idle replica takes up to 16 KiB of heap, with its part of the metadata and of the statistics. The rest is room for the elections after a
+     * broker's failure. Without that room, long garbage collections look like further failures, and the elections never end.
+     */
+    private static final int REPLICA_BYTES = 24 << 10;
 
-    /** The replicas may take a third of the heap. */
-    private static final int HEAP_FOR_A_REPLICA = 3 * REPLICA_BYTES;
+    /** The replicas may take half of the heap. */
+    private static final int HEAP_FOR_A_REPLICA = 2 * REPLICA_BYTES;
 
     private static final String UNIT = "partitions (max-partitions-per-broker)";
     private static final StateLimit.Kind PARTITIONS = new StateLimit.Kind(
@@ -60,8 +63,8 @@ public final class PartitionLimit {
      */
     public static StateLimit install(ClusterMetadata metadata, BrokerId self, int setting) {
         long max = setting > 0 ? setting : MemoryAccount.HEAP.partOfHeap(HEAP_FOR_A_REPLICA);
-        PartitionLimit partitions =
-                new PartitionLimit(max, metadata.fairShares().of(ResourceType.TOPIC), self, metadata::image);
+        PartitionLimit partitions = new PartitionLimit(
+                max, metadata.fairShares().of(ResourceType.TOPIC, REPLICA_BYTES), self, metadata::image);
         metadata.fairShares().countHeap(() -> partitions.own.get().total() * REPLICA_BYTES);
         metadata.limitPartitions(partitions);
         return partitions.limit;

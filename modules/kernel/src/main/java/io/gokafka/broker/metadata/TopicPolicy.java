@@ -1,59 +1,22 @@
 package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.LogId;
-import io.gokafka.api.consensus.Consensus;
-import io.gokafka.api.consensus.GroupStatus;
-import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterBrokerConfig;
-import io.gokafka.api.request.AlterGroupConfig;
-import io.gokafka.api.request.AlterQuotas;
 import io.gokafka.api.request.AlterReplicationFactor;
-import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.AlterTopicConfig;
-import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
-import io.gokafka.api.request.DeleteTopic;
-import io.gokafka.api.request.DescribeFounding;
-import io.gokafka.api.request.InitProducer;
-import io.gokafka.api.request.JoinCluster;
-import io.gokafka.api.request.ListReassignments;
-import io.gokafka.api.request.MoveReplicas;
 import io.gokafka.api.request.ReassignPartition;
-import io.gokafka.api.request.ReportLeaders;
-import io.gokafka.api.security.ResourceType;
-import io.gokafka.api.security.ScramCredential;
-import io.gokafka.api.storage.LogConfig;
-import io.gokafka.api.storage.ReplicaStore;
-import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
-import io.gokafka.broker.config.ConsensusNames;
-import io.gokafka.broker.limit.FairShares;
-import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
-import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.state.ReplayLog;
-import io.gokafka.broker.state.StateMachine;
 import io.gokafka.broker.topic.TopicConfig;
-import java.lang.System.Logger.Level;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Says which guards, limits and features judge each way to create or change a topic. A method returns the decision, or throws the first refusal.
@@ -68,89 +31,98 @@ final class TopicPolicy {
     private volatile boolean hasObjectStore;
 
     TopicPolicy(TopicDefaults defaults, TopicConfig.Retention retention, Supplier<Set<BrokerId>> reachable) {
-        this.defaults = defaults; this.retention = retention; this.reachable = reachable;
+        this.defaults = defaults;
+        this.retention = retention;
+        this.reachable = reachable;
     }
 
-    void limitPartitions(PartitionLimit limit) { partitionLimit = limit; }
+    void limitPartitions(PartitionLimit limit) {
+        partitionLimit = limit;
+    }
 
-    void allowTiering() { hasObjectStore = true; }
+    void allowTiering() {
+        hasObjectStore = true;
+    }
 
-    boolean hasObjectStore() { return hasObjectStore; }
+    boolean hasObjectStore() {
+        return hasObjectStore;
+    }
 
-    void checkRoomForReplicas(ClusterImage image, long added) { partitionLimit.checkTotal(image, added); }
+    void checkRoomForReplicas(ClusterImage image, long added) {
+        partitionLimit.checkTotal(image, added);
+    }
 
-Decision<TopicCreated> createTopic(ClusterState state, CreateTopic request) {
-TopicGuards.checkCreate(state.view(), request.name());
-            Decision<TopicCreated> created = create(state, request);
-            ConfigDecisions.checkNewValues(
-                    Map.of(), request.configs(), state.view().brokerConfigs(), retention);
-            return OperatorPlacements.add(state, request, plans(state).created(withinLimit(state, created)));
-}
+    Decision<TopicCreated> createTopic(ClusterState state, CreateTopic request) {
+        TopicGuards.checkCreate(state.view(), request.name());
+        Decision<TopicCreated> created = create(state, request);
+        ConfigDecisions.checkNewValues(Map.of(), request.configs(), state.view().brokerConfigs(), retention);
+        return OperatorPlacements.add(state, request, plans(state).created(withinLimit(state, created)));
+    }
 
-Decision<Boolean> checkCopy(ClusterState state, CreateTopic request) {
-var _ = create(state, request);
-            return Decision.unchanged(true);
-}
+    Decision<Boolean> checkCopy(ClusterState state, CreateTopic request) {
+        var _ = create(state, request);
+        return Decision.unchanged(true);
+    }
 
-Decision<TopicCreated> createCopy(ClusterState state, CreateTopic request, UUID owner, Optional<UUID> sourceTopic) {
-return withinLimit(
+    Decision<TopicCreated> createCopy(ClusterState state, CreateTopic request, UUID owner, Optional<UUID> sourceTopic) {
+        return withinLimit(
                 state,
                 CopyDecisions.create(state, owner, sourceTopic, plans(state).created(create(state, request))));
-}
+    }
 
-Decision<TopicCreated> createCopyOnFewerBrokers(ClusterState state, CreateTopic request, UUID owner, UUID storedTopic) {
-int brokers = Math.max(1, TopicDecisions.candidates(state.view()).size());
-            CreateTopic possible = new CreateTopic(
-                    request.name(),
-                    request.partitions(),
-                    Math.min(request.replicationFactor(), brokers),
-                    request.configs(),
-                    false);
-            TopicCreated placed = create(state, possible).answer();
-            TopicCreated topic = new TopicCreated(
-                    placed.name(), placed.id(), request.replicationFactor(), placed.configs(), placed.initialVoters());
-            return CopyDecisions.create(
-                    state, owner, Optional.of(storedTopic), ClusterDecisions.decision(List.of(topic), topic));
-}
+    Decision<TopicCreated> createCopyOnFewerBrokers(
+            ClusterState state, CreateTopic request, UUID owner, UUID storedTopic) {
+        int brokers = Math.max(1, TopicDecisions.candidates(state.view()).size());
+        CreateTopic possible = new CreateTopic(
+                request.name(),
+                request.partitions(),
+                Math.min(request.replicationFactor(), brokers),
+                request.configs(),
+                false);
+        TopicCreated placed = create(state, possible).answer();
+        TopicCreated topic = new TopicCreated(
+                placed.name(), placed.id(), request.replicationFactor(), placed.configs(), placed.initialVoters());
+        return CopyDecisions.create(
+                state, owner, Optional.of(storedTopic), ClusterDecisions.decision(List.of(topic), topic));
+    }
 
-Decision<CreatePartitions.Result> addPartitions(ClusterState state, CreatePartitions request) {
-state.view().topic(request.topic()).ifPresent(topic -> TopicGuards.checkAddPartitions(state.view(), topic));
-            checkRoom(state.view(), request);
-            return OperatorPlacements.add(
-                    state,
-                    request,
-                    plans(state).grown(request, TopicDecisions.addPartitions(state, request, reachable.get())));
-}
+    Decision<CreatePartitions.Result> addPartitions(ClusterState state, CreatePartitions request) {
+        state.view().topic(request.topic()).ifPresent(topic -> TopicGuards.checkAddPartitions(state.view(), topic));
+        checkRoom(state.view(), request);
+        return OperatorPlacements.add(
+                state,
+                request,
+                plans(state).grown(request, TopicDecisions.addPartitions(state, request, reachable.get())));
+    }
 
-Decision<CreatePartitions.Result> growCopy(ClusterState state, UUID topic, int total) {
-return plans(state)
+    Decision<CreatePartitions.Result> growCopy(ClusterState state, UUID topic, int total) {
+        return plans(state)
                 .grownCopy(
                         topic,
                         total,
                         CopyDecisions.grow(
-                                state,
-                                topic,
-                                total,
-                                reachable.get(),
-                                request -> checkRoom(state.view(), request)));
-}
+                                state, topic, total, reachable.get(), request -> checkRoom(state.view(), request)));
+    }
 
-Decision<ReassignPartition.Result> reassign(ClusterState state, ReassignPartition request) {
-return OperatorPlacements.add(
+    Decision<ReassignPartition.Result> reassign(ClusterState state, ReassignPartition request) {
+        return OperatorPlacements.add(
                 state, request, plans(state).moved(request, ReassignmentDecisions.reassign(state, request)));
-}
+    }
 
-Decision<AlterReplicationFactor.Result> alterReplicationFactor(ClusterState state, AlterReplicationFactor request) {
-Decision<AlterReplicationFactor.Result> planned =
-                    BulkMoveDecisions.alter(state, request, reachable.get());
-            partitionLimit.checkMoves(
-                    state.view(), request.topic(), planned.answer().moves());
-            return plans(state).moved(request, planned);
-}
+    Decision<AlterReplicationFactor.Result> alterReplicationFactor(ClusterState state, AlterReplicationFactor request) {
+        Decision<AlterReplicationFactor.Result> planned = BulkMoveDecisions.alter(state, request, reachable.get());
+        partitionLimit.checkMoves(
+                state.view(), request.topic(), planned.answer().moves());
+        return plans(state).moved(request, planned);
+    }
 
-Decision<AlterBrokerConfig.Result> alterDefaults(ClusterState state, AlterBrokerConfig request) {return plans(state).inherited(request, BrokerConfigDecisions.alter(state, request));}
+    Decision<AlterBrokerConfig.Result> alterDefaults(ClusterState state, AlterBrokerConfig request) {
+        return plans(state).inherited(request, BrokerConfigDecisions.alter(state, request));
+    }
 
-Decision<AlterTopicConfig.Result> alterConfig(ClusterState state, AlterTopicConfig request, long nowMillis) {return ConfigDecisions.alter(state, request, retention, nowMillis, hasObjectStore);}
+    Decision<AlterTopicConfig.Result> alterConfig(ClusterState state, AlterTopicConfig request, long nowMillis) {
+        return ConfigDecisions.alter(state, request, retention, nowMillis, hasObjectStore);
+    }
 
     private Decision<TopicCreated> create(ClusterState state, CreateTopic request) {
         Decision<TopicCreated> created = TopicDecisions.create(state, request, reachable.get(), defaults, false);
@@ -174,5 +146,4 @@ Decision<AlterTopicConfig.Result> alterConfig(ClusterState state, AlterTopicConf
     private PlanChecks plans(ClusterState state) {
         return new PlanChecks(state.view(), retention);
     }
-
 }

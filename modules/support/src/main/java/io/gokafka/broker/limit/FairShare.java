@@ -4,7 +4,7 @@ import io.gokafka.broker.limit.Teams.Team;
 import io.gokafka.broker.text.Printable;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class FairShare {
     /** Gives the whole limit to whoever comes first, for state outside of a broker. */
-    public static final FairShare NONE = new FairShare(() -> Teams.NONE, () -> false, false);
+    public static final FairShare NONE = new FairShare(() -> Teams.NONE, _ -> false, false);
 
     private static final int HELD_PER_FREE = 15;
 
@@ -32,10 +32,13 @@ public final class FairShare {
     private static final int SHORT_HEAP_PART = 8;
 
     private final Supplier<Teams> teams;
-    private final BooleanSupplier isHeapShort;
+
+    /** Tests the units that a request adds. */
+    private final LongPredicate isHeapShort;
+
     private final boolean isElastic;
 
-    FairShare(Supplier<Teams> teams, BooleanSupplier isHeapShort, boolean isElastic) {
+    FairShare(Supplier<Teams> teams, LongPredicate isHeapShort, boolean isElastic) {
         this.teams = teams;
         this.isHeapShort = isHeapShort;
         this.isElastic = isElastic;
@@ -63,7 +66,7 @@ public final class FairShare {
 
     /** The rule for a limit of something that is not {@linkplain FairShares#countHeap counted towards the heap}. */
     public FairShare ignoringHeap() {
-        return new FairShare(teams, () -> false, isElastic);
+        return new FairShare(teams, _ -> false, isElastic);
     }
 
     /** The teams by the present ACLs. */
@@ -89,7 +92,7 @@ public final class FairShare {
                     ? Optional.empty()
                     : Optional.of(new Shortage(Shortage.Cause.LIMIT, limit, used, used));
         }
-        boolean isShort = isHeapShort.getAsBoolean();
+        boolean isShort = isHeapShort.test(added);
         if (!isShort && admits(limit - limit / ACL_ONLY_PART, used, used, added)) {
             return Optional.empty();
         }

@@ -34,7 +34,13 @@ public final class FairShares {
 
     /** Divides limits among the names of one type. */
     public FairShare of(ResourceType type) {
-        return new FairShare(() -> teams(type), () -> usedRatio() >= 1, false);
+        return of(type, 0);
+    }
+
+    /** The same for a limit of which one request can take much. The heap then counts as short already for the request that would make the heap short. */
+    public FairShare of(ResourceType type, long bytesPerUnit) {
+        return new FairShare(
+                () -> teams(type), added -> usedRatio() + (double) added * bytesPerUnit / maxBytes >= 1, false);
     }
 
     /** Counts a kind of state towards the heap. Any thread calls {@code bytes}, which must be cheap and take no lock. */

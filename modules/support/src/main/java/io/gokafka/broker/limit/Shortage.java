@@ -28,7 +28,7 @@ public record Shortage(Cause cause, long limit, long used, long held) {
             case SIZE -> own;
             case SHARE -> own + ". The last part of a limit is kept for teams that hold less";
             case HEAP ->
-                own + ". All state of clients together takes half of the heap (GOKAFKA_HEAP), so a team gets only"
+                own + ". All state of clients together reaches half of the heap (GOKAFKA_HEAP), so a team gets only"
                         + " an eighth of each limit";
         };
     }
