@@ -1,5 +1,7 @@
 package io.gokafka.raft.replica;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import io.gokafka.api.DeferredWakeUps;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The next round runs while the last round's sync waits for the disk. A mailbox may wait too, as for a vote or a new segment. So a round
  * that lasts longer than {@link #LONGEST_ROUND} is ended, and each remaining mailbox gets a thread of its own.
  *
- * <p><b>Threading.</b> Safe for use by several threads. No public method blocks. An idle loop has no thread and no timer.
+ * <p><b>Threading.</b> Safe for use by several threads. An idle loop has no thread and no timer. Adding work takes no lock: the threads
+ * that receive packets and send heartbeats would wait for seconds behind the virtual threads of many elections.
  */
 public final class GroupLoop implements Executor {
     static final Duration LONGEST_ROUND = Duration.ofMillis(10);
@@ -33,7 +36,7 @@ public final class GroupLoop implements Executor {
     static final int LATE_TASKS = 64;
 
     private static final System.Logger LOG = System.getLogger(GroupLoop.class.getName());
-    private static final long NO_ROUND = 0;
+    
 
     private final Executor rounds;
     private final Executor threads;
@@ -43,14 +46,18 @@ public final class GroupLoop implements Executor {
     /** Keeps the messages in order when an ended round still sends. */
     private final ReentrantLock sending = new ReentrantLock();
 
-    // Guarded by this.
-    private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final List<PendingSync> syncs = new ArrayList<>();
-    private long running = NO_ROUND;
-    private long lastRound = NO_ROUND;
-    private boolean hasStarted;
-    private long startedAt;
-    private boolean isWatched;
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+private final Queue<PendingSync> syncs = new ConcurrentLinkedQueue<>();
+private final AtomicBoolean isWatched = new AtomicBoolean();
+
+/** Callers queue their work before they read this field. A thread that clears this field looks at the queues afterwards. So no work is missed. */
+private final AtomicReference<@Nullable Round> running = new AtomicReference<>();
+
+/** A round's clock starts when its thread runs, because more threads do not help a round that waits for a CPU. */
+private static final class Round {
+private volatile long startedAt;
+private volatile boolean hasStarted;
+}
 
     /**
      * Makes an idle loop.
@@ -76,13 +83,9 @@ public final class GroupLoop implements Executor {
     /** Runs a mailbox in the present or the next round. */
     @Override
     public void execute(Runnable task) {
-        List<Runnable> leftBehind;
-        synchronized (this) {
-            leftBehind = endIfTooLong();
-            tasks.add(task);
-        }
-        leftBehind.forEach(threads::execute);
-        wake();
+endIfTooLong();
+tasks.add(task);
+wake();
     }
 
     /** Sends a message at the end of the round, in the order of the calls. The sending must not block. */
@@ -93,9 +96,7 @@ public final class GroupLoop implements Executor {
 
     /** Syncs a log at the end of the round. */
     public void sync(PendingSync sync) {
-        synchronized (this) {
-            syncs.add(sync);
-        }
+        syncs.add(sync);
         wake();
     }
 
@@ -107,63 +108,47 @@ public final class GroupLoop implements Executor {
     }
 
     /** Whether a round runs, or the caller has more work to bring. The timer begins the round if that caller blocks. */
-    private synchronized boolean mayWaitForRound() {
+    private boolean mayWaitForRound() {
         watchSoon();
-        return running != NO_ROUND || DeferredWakeUps.ROUNDS.defer(wakeUp);
+        return running.get() != null || DeferredWakeUps.ROUNDS.defer(wakeUp);
     }
 
     private void wakeNow() {
-        long round = beginIfDue();
-        if (round != NO_ROUND) {
-            rounds.execute(() -> work(round));
-        }
-    }
+Round round = tasks.isEmpty() && syncs.isEmpty() && sends.isEmpty() ? null : begin();
+if (round != null) { rounds.execute(() -> work(round)); }
+}
 
-    private synchronized long beginIfDue() {
-        return tasks.isEmpty() && syncs.isEmpty() && sends.isEmpty() ? NO_ROUND : begin();
-    }
+/** Returns a round that the caller must run; null while another round runs. */
+private @Nullable Round begin() {
+Round round = new Round();
+return running.compareAndSet(null, round) ? round : null;
+}
 
-    /** Returns the number of a round that the caller must run; {@link #NO_ROUND} while another round runs. */
-    private synchronized long begin() {
-        if (running != NO_ROUND) {
-            return NO_ROUND;
-        }
-        running = ++lastRound;
-        hasStarted = false;
-        return running;
-    }
-
-    /** Starts the round's clock, and returns the waiting tasks' count. Not earlier: more threads do not help a round that waits for a CPU. */
-    private synchronized int start() {
-        hasStarted = true;
-        startedAt = timers.nanos();
-        watchSoon();
-        return tasks.size();
-    }
-
-    private synchronized void watchSoon() {
-        if (!isWatched) {
-            isWatched = true;
+private void watchSoon() {
+if (!isWatched.get() && isWatched.compareAndSet(false, true)) {
             timers.after(WATCH_PERIOD.minusNanos(Math.floorMod(timers.nanos(), WATCH_PERIOD.toNanos())), this::watch);
         }
     }
 
-    private void work(long first) {
-        for (long round = first; round != NO_ROUND; ) {
+    private void work(Round first) { for (Round round = first; round != null; ) {
             runTasks(round);
             sendPackets();
-            List<PendingSync> due = end(round);
+            running.compareAndSet(round, null);
+List<PendingSync> due = takeAll(syncs);
             wakeNow();
             List<PendingSync> done = syncTogether(due);
             // This thread also runs the round that the reports cause, which saves a change of threads.
-            round = done.isEmpty() ? NO_ROUND : begin();
+            round = done.isEmpty() ? null : begin();
             done.forEach(PendingSync::report);
         }
     }
 
-    private void runTasks(long round) {
-        for (int left = start() + LATE_TASKS; left > 0; left--) {
-            Runnable task = nextTask(round);
+    private void runTasks(Round round) {
+round.startedAt = timers.nanos();
+round.hasStarted = true;
+watchSoon();
+for (int left = tasks.size() + LATE_TASKS; left > 0 && round.equals(running.get()); left--) {
+Runnable task = tasks.poll();
             if (task == null) {
                 return;
             }
@@ -171,9 +156,7 @@ public final class GroupLoop implements Executor {
         }
     }
 
-    private synchronized @Nullable Runnable nextTask(long round) {
-        return running == round ? tasks.poll() : null;
-    }
+    
 
     /** The messages to one peer share a packet, which this thread may write itself. A full socket then holds up this round only. */
     private void sendPackets() {
@@ -205,14 +188,11 @@ public final class GroupLoop implements Executor {
         }
     }
 
-    /** Returns the waiting syncs. */
-    private synchronized List<PendingSync> end(long round) {
-        if (running == round) {
-            running = NO_ROUND;
-        }
-        List<PendingSync> due = List.copyOf(syncs);
-        syncs.clear();
-        return due;
+    /** The list is bounded, because a group queues no second task or sync before the first has run. */
+private static <T> List<T> takeAll(Queue<T> queue) {
+List<T> all = new ArrayList<>();
+for (T next = queue.poll(); next != null; next = queue.poll()) { all.add(next); }
+return all;
     }
 
     /** Returns the syncs that this thread has awaited. A sync that cannot be shared gets a thread of its own. */
@@ -237,26 +217,18 @@ public final class GroupLoop implements Executor {
     }
 
     private void watch() {
-        List<Runnable> leftBehind;
-        synchronized (this) {
-            leftBehind = endIfTooLong();
-            isWatched = false;
-            if (running != NO_ROUND && hasStarted) {
-                watchSoon();
-            }
-        }
-        leftBehind.forEach(threads::execute);
-        wakeNow();
-    }
+endIfTooLong();
+isWatched.set(false);
+Round round = running.get();
+if (round != null && round.hasStarted) { watchSoon(); }
+wakeNow();
+}
 
-    /** Returns the tasks that the ended round has not reached. */
-    private synchronized List<Runnable> endIfTooLong() {
-        if (running == NO_ROUND || !hasStarted || timers.nanos() - startedAt < LONGEST_ROUND.toNanos()) {
-            return List.of();
-        }
-        running = NO_ROUND;
-        List<Runnable> waiting = List.copyOf(tasks);
-        tasks.clear();
-        return waiting;
+/** Gives a thread to each task that the ended round has not reached. */
+private void endIfTooLong() {
+Round round = running.get();
+if (round != null && round.hasStarted && timers.nanos() - round.startedAt >= LONGEST_ROUND.toNanos() && running.compareAndSet(round, null)) {
+takeAll(tasks).forEach(threads::execute);
+}
     }
 }

@@ -42,7 +42,7 @@ public abstract class ChannelConsensus implements Consensus {
     protected final Executor executor = task -> THREADS.newThread(task).start();
     protected final BrokerThrottle throttle;
     private final List<GroupLoop> loops = Stream.generate(
-                    () -> new GroupLoop(PooledThreads.of("consensus-round", THREADS_A_LOOP), executor, timers))
+                    () -> new GroupLoop(PooledThreads.of("consensus-round", THREADS_A_LOOP), new ChainedThreads(executor), timers))
             .limit(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_A_LOOP))
             .toList();
     private final AtomicInteger opened = new AtomicInteger();
