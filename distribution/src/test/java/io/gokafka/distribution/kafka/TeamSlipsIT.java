@@ -10,6 +10,7 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -55,6 +56,8 @@ final class TeamSlipsIT {
                         createOneOfEach(bank, client);
                         assertTrue(cluster.brokers.nodes().stream().allMatch(BrokerNode::isRunning), slip.limit);
                     }
+                    freeze(cluster.brokers.node(1), cluster.brokers.node(2));
+                    createOneOfEach(bank, client);
                     restart(cluster, cluster.brokers.node(0));
                     for (Slip slip : slips(shop)) {
                         assertRefused(slip);
@@ -91,6 +94,20 @@ final class TeamSlipsIT {
         String refusal = slip.make.call();
         System.out.println(Instant.now() + " " + refusal);
         assertTrue(refusal.contains(slip.limit) && refusal.contains("this team holds"), refusal);
+    }
+
+    /** The elections of thousands of partitions follow, and must not look like the next failure. */
+    private static void freeze(BrokerNode broker, BrokerNode observer) throws IOException {
+        int logged = observer.logText().length();
+        broker.signal("STOP");
+        try {
+            Await.until(
+                    "the freeze is noticed",
+                    Kafka.PATIENCE,
+                    () -> observer.logText().indexOf(broker.id() + " is unreachable", logged) >= 0);
+        } finally {
+            broker.signal("CONT");
+        }
     }
 
     private static void restart(SecureCluster cluster, BrokerNode broker) throws IOException {

@@ -1,16 +1,14 @@
 package io.gokafka.raft.replica;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import io.gokafka.api.DeferredWakeUps;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +34,6 @@ public final class GroupLoop implements Executor {
     static final int LATE_TASKS = 64;
 
     private static final System.Logger LOG = System.getLogger(GroupLoop.class.getName());
-    
 
     private final Executor rounds;
     private final Executor threads;
@@ -47,17 +44,17 @@ public final class GroupLoop implements Executor {
     private final ReentrantLock sending = new ReentrantLock();
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-private final Queue<PendingSync> syncs = new ConcurrentLinkedQueue<>();
-private final AtomicBoolean isWatched = new AtomicBoolean();
+    private final Queue<PendingSync> syncs = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isWatched = new AtomicBoolean();
 
-/** Callers queue their work before they read this field. A thread that clears this field looks at the queues afterwards. So no work is missed. */
-private final AtomicReference<@Nullable Round> running = new AtomicReference<>();
+    /** Callers queue their work before they read this field. A thread that clears this field looks at the queues afterwards. So no work is missed. */
+    private final AtomicReference<@Nullable Round> running = new AtomicReference<>();
 
-/** A round's clock starts when its thread runs, because more threads do not help a round that waits for a CPU. */
-private static final class Round {
-private volatile long startedAt;
-private volatile boolean hasStarted;
-}
+    /** A round's clock starts when its thread runs, because more threads do not help a round that waits for a CPU. */
+    private static final class Round {
+        private volatile long startedAt;
+        private volatile boolean hasStarted;
+    }
 
     /**
      * Makes an idle loop.
@@ -83,9 +80,9 @@ private volatile boolean hasStarted;
     /** Runs a mailbox in the present or the next round. */
     @Override
     public void execute(Runnable task) {
-endIfTooLong();
-tasks.add(task);
-wake();
+        endIfTooLong();
+        tasks.add(task);
+        wake();
     }
 
     /** Sends a message at the end of the round, in the order of the calls. The sending must not block. */
@@ -114,27 +111,30 @@ wake();
     }
 
     private void wakeNow() {
-Round round = tasks.isEmpty() && syncs.isEmpty() && sends.isEmpty() ? null : begin();
-if (round != null) { rounds.execute(() -> work(round)); }
-}
+        Round round = tasks.isEmpty() && syncs.isEmpty() && sends.isEmpty() ? null : begin();
+        if (round != null) {
+            rounds.execute(() -> work(round));
+        }
+    }
 
-/** Returns a round that the caller must run; null while another round runs. */
-private @Nullable Round begin() {
-Round round = new Round();
-return running.compareAndSet(null, round) ? round : null;
-}
+    /** Returns a round that the caller must run; null while another round runs. */
+    private @Nullable Round begin() {
+        Round round = new Round();
+        return running.compareAndSet(null, round) ? round : null;
+    }
 
-private void watchSoon() {
-if (!isWatched.get() && isWatched.compareAndSet(false, true)) {
+    private void watchSoon() {
+        if (!isWatched.get() && isWatched.compareAndSet(false, true)) {
             timers.after(WATCH_PERIOD.minusNanos(Math.floorMod(timers.nanos(), WATCH_PERIOD.toNanos())), this::watch);
         }
     }
 
-    private void work(Round first) { for (Round round = first; round != null; ) {
+    private void work(Round first) {
+        for (Round round = first; round != null; ) {
             runTasks(round);
             sendPackets();
             running.compareAndSet(round, null);
-List<PendingSync> due = takeAll(syncs);
+            List<PendingSync> due = takeAll(syncs);
             wakeNow();
             List<PendingSync> done = syncTogether(due);
             // This thread also runs the round that the reports cause, which saves a change of threads.
@@ -144,19 +144,17 @@ List<PendingSync> due = takeAll(syncs);
     }
 
     private void runTasks(Round round) {
-round.startedAt = timers.nanos();
-round.hasStarted = true;
-watchSoon();
-for (int left = tasks.size() + LATE_TASKS; left > 0 && round.equals(running.get()); left--) {
-Runnable task = tasks.poll();
+        round.startedAt = timers.nanos();
+        round.hasStarted = true;
+        watchSoon();
+        for (int left = tasks.size() + LATE_TASKS; left > 0 && round.equals(running.get()); left--) {
+            Runnable task = tasks.poll();
             if (task == null) {
                 return;
             }
             run(task);
         }
     }
-
-    
 
     /** The messages to one peer share a packet, which this thread may write itself. A full socket then holds up this round only. */
     private void sendPackets() {
@@ -189,10 +187,12 @@ Runnable task = tasks.poll();
     }
 
     /** The list is bounded, because a group queues no second task or sync before the first has run. */
-private static <T> List<T> takeAll(Queue<T> queue) {
-List<T> all = new ArrayList<>();
-for (T next = queue.poll(); next != null; next = queue.poll()) { all.add(next); }
-return all;
+    private static <T> List<T> takeAll(Queue<T> queue) {
+        List<T> all = new ArrayList<>();
+        for (T next = queue.poll(); next != null; next = queue.poll()) {
+            all.add(next);
+        }
+        return all;
     }
 
     /** Returns the syncs that this thread has awaited. A sync that cannot be shared gets a thread of its own. */
@@ -217,18 +217,23 @@ return all;
     }
 
     private void watch() {
-endIfTooLong();
-isWatched.set(false);
-Round round = running.get();
-if (round != null && round.hasStarted) { watchSoon(); }
-wakeNow();
-}
+        endIfTooLong();
+        isWatched.set(false);
+        Round round = running.get();
+        if (round != null && round.hasStarted) {
+            watchSoon();
+        }
+        wakeNow();
+    }
 
-/** Gives a thread to each task that the ended round has not reached. */
-private void endIfTooLong() {
-Round round = running.get();
-if (round != null && round.hasStarted && timers.nanos() - round.startedAt >= LONGEST_ROUND.toNanos() && running.compareAndSet(round, null)) {
-takeAll(tasks).forEach(threads::execute);
-}
+    /** Gives a thread to each task that the ended round has not reached. */
+    private void endIfTooLong() {
+        Round round = running.get();
+        if (round != null
+                && round.hasStarted
+                && timers.nanos() - round.startedAt >= LONGEST_ROUND.toNanos()
+                && running.compareAndSet(round, null)) {
+            takeAll(tasks).forEach(threads::execute);
+        }
     }
 }

@@ -142,14 +142,16 @@ final class FairShareTest {
     }
 
     @Test
-void oneLargeRequestCannotPassHalfOfTheHeap() {
-shares.countHeap(() -> 200);
-fair = shares.of(ResourceType.GROUP, 1);
-assertEquals(Optional.empty(), fair.check("shop.a", 299, LIMIT, holdings));
-assertEquals(Shortage.Cause.HEAP, fair.check("shop.a", 301, LIMIT, holdings).orElseThrow().cause());
-}
+    void oneLargeRequestCannotPassHalfOfTheHeap() {
+        shares.countHeap(() -> 200);
+        fair = shares.of(ResourceType.GROUP, 1);
+        assertEquals(Optional.empty(), fair.check("shop.a", 299, LIMIT, holdings));
+        assertEquals(
+                Shortage.Cause.HEAP,
+                fair.check("shop.a", 301, LIMIT, holdings).orElseThrow().cause());
+    }
 
-@Test
+    @Test
     void aRefusalHasTheFiguresAndOnlyOperatorsSeeTheLargestTeam() {
         fill(n -> "shop." + n);
         assertEquals(

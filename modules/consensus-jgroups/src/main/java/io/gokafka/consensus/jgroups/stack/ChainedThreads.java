@@ -20,7 +20,9 @@ final class ChainedThreads implements Executor {
     private final AtomicInteger waiting = new AtomicInteger();
 
     /** @param threads starts a thread for each task */
-    ChainedThreads(Executor threads) { this.threads = threads; }
+    ChainedThreads(Executor threads) {
+        this.threads = threads;
+    }
 
     @Override
     public void execute(Runnable task) {

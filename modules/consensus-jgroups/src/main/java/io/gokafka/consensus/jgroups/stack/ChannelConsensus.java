@@ -41,8 +41,8 @@ public abstract class ChannelConsensus implements Consensus {
     protected final SystemTimers timers = SystemTimers.withSlack("consensus-timer");
     protected final Executor executor = task -> THREADS.newThread(task).start();
     protected final BrokerThrottle throttle;
-    private final List<GroupLoop> loops = Stream.generate(
-                    () -> new GroupLoop(PooledThreads.of("consensus-round", THREADS_A_LOOP), new ChainedThreads(executor), timers))
+    private final List<GroupLoop> loops = Stream.generate(() -> new GroupLoop(
+                    PooledThreads.of("consensus-round", THREADS_A_LOOP), new ChainedThreads(executor), timers))
             .limit(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_A_LOOP))
             .toList();
     private final AtomicInteger opened = new AtomicInteger();

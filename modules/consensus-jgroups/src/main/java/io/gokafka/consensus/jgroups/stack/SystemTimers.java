@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -34,10 +33,14 @@ public final class SystemTimers implements Timers {
     private volatile boolean isClosed;
 
     /** The thread starts with the first task. */
-    public SystemTimers(String threadName) { this(threadName, false); }
+    public SystemTimers(String threadName) {
+        this(threadName, false);
+    }
 
     /** Timers with {@link TimerSlack}. */
-    static SystemTimers withSlack(String threadName) { return new SystemTimers(threadName, true); }
+    static SystemTimers withSlack(String threadName) {
+        return new SystemTimers(threadName, true);
+    }
 
     private SystemTimers(String threadName, boolean hasSlack) {
         this.hasSlack = hasSlack;
@@ -45,10 +48,14 @@ public final class SystemTimers implements Timers {
     }
 
     @Override
-    public long nanos() { return System.nanoTime(); }
+    public long nanos() {
+        return System.nanoTime();
+    }
 
     @Override
-    public long wallMillis() { return System.currentTimeMillis(); }
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
 
     @Override
     public void after(Duration delay, Runnable task) {
@@ -59,11 +66,16 @@ public final class SystemTimers implements Timers {
 
     /** Runs a task again and again, with a pause before each run. */
     public void every(Duration pause, Runnable task) {
-        at(nanos() + pause.toNanos(), () -> { run(task); every(pause, task); });
+        at(nanos() + pause.toNanos(), () -> {
+            run(task);
+            every(pause, task);
+        });
     }
 
     private void at(long nanos, Runnable task) {
-        if (isClosed) { return; }
+        if (isClosed) {
+            return;
+        }
         Due due = new Due(nanos - origin, numbers.getAndIncrement());
         tasks.put(due, task);
         if (due.number == 0) {

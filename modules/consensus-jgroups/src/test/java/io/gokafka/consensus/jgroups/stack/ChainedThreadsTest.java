@@ -1,7 +1,7 @@
 package io.gokafka.consensus.jgroups.stack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +25,18 @@ final class ChainedThreadsTest {
 
     @Test
     void aTaskThatHasNotEndedDelaysNoOtherTask() {
-        threads.execute(() -> { runAll(); ran.add("slow"); });
+        threads.execute(() -> {
+            runAll();
+            ran.add("slow");
+        });
         threads.execute(() -> ran.add("quick"));
         runAll();
         assertEquals(List.of("quick", "slow"), ran);
     }
 
-    private void runAll() { while (!scheduler.isEmpty()) { scheduler.remove().run(); } }
+    private void runAll() {
+        while (!scheduler.isEmpty()) {
+            scheduler.remove().run();
+        }
+    }
 }

@@ -1,7 +1,7 @@
 package io.gokafka.consensus.jgroups.stack;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -14,7 +14,9 @@ final class SystemTimersTest {
     private final SystemTimers timers = new SystemTimers("test-timer");
 
     @AfterEach
-    void close() { timers.close(); }
+    void close() {
+        timers.close();
+    }
 
     @Test
     void anEarlierTaskWakesTheThreadAndNeverRunsEarly() throws Exception {
@@ -33,7 +35,9 @@ final class SystemTimersTest {
         CompletableFuture<Thread> thread = new CompletableFuture<>();
         timers.every(Duration.ofMillis(1), () -> {
             runs.countDown();
-            if (thread.complete(Thread.currentThread())) { throw new IllegalStateException("the first run fails"); }
+            if (thread.complete(Thread.currentThread())) {
+                throw new IllegalStateException("the first run fails");
+            }
         });
         runs.await();
         timers.close();
