@@ -11,6 +11,8 @@ for commit in "$@"; do
   echo "building the image of $commit"
   source=$image.source
   rm -rf "$source"
+  trap 'rm -rf "$source"' EXIT # tests wait while this folder exists
+  trap 'exit 130' HUP INT TERM
   mkdir -p "$source"
   git -C "$root" archive "$commit" | tar -C "$source" -xf -
   (cd "$source" && ./mvnw -B -T1C -Dimage.only -Dimage.complete=false -Dmaven.test.skip -pl distribution -am package) >"$image.log" 2>&1 ||
