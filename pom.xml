@@ -719,6 +719,8 @@
         <excludedGroups/>
         <test.compilers/>
         <test.repetitions/>
+        <!-- Long tests print their measurements. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <image.complete>true</image.complete>
       </properties>
     </profile>

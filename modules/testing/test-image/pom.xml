@@ -57,6 +57,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
+            <!-- Compression takes seconds, and only a complete image is published. -->
+            <compress>${image.complete}</compress>
             <manifestEntries>
               <Automatic-Module-Name>io.gokafka.test.image</Automatic-Module-Name>
             </manifestEntries>

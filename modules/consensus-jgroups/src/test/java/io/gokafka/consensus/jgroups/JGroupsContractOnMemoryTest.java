@@ -3,8 +3,10 @@ package io.gokafka.consensus.jgroups;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.InMemoryStorageProvider;
+import org.junit.jupiter.api.Tag;
 
 /** The plugin over the storage in memory. */
+@Tag("ci")
 class JGroupsContractOnMemoryTest extends ShippedContract {
     @Override
     protected ConsensusProvider consensus() {
