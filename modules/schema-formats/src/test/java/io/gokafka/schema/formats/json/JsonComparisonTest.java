@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class JsonComparisonTest {
@@ -194,6 +195,7 @@ final class JsonComparisonTest {
 
     /** Mostly keywords that evaluate, so that many pairs differ in what a branch evaluates. */
     @Test
+    @Tag("ci")
     void compatibleSchemasWithUnevaluatedKeywordsAcceptTheWritersValues() {
         List<String> parts = List.of(
                 "{}",
@@ -309,6 +311,7 @@ final class JsonComparisonTest {
     }
 
     @Test
+    @Tag("ci")
     void compatibleReaderAcceptsEveryValueOfTheWriter() {
         Random random = new Random(4);
         List<ParsedSchema> schemas = new ArrayList<>();
