@@ -22,7 +22,8 @@
  *   <li>{@code security}: users, rights and quotas, with machinery that guards a transport's port.
  * </ul>
  *
- * <p><b>Shared machinery.</b> Plugins and the broker call this code.
+ * <p><b>Shared machinery.</b> Plugins and the broker call this code. The types with the mark
+ * {@link io.gokafka.api.stability.Internal} are for gokafka's own modules.
  *
  * <ul>
  *   <li>{@code config}: typed settings;
@@ -44,6 +45,7 @@ module io.gokafka.api {
     exports io.gokafka.api.schema;
     exports io.gokafka.api.security;
     exports io.gokafka.api.source;
+    exports io.gokafka.api.stability;
     exports io.gokafka.api.storage;
     exports io.gokafka.api.storage.support;
     exports io.gokafka.api.tls;

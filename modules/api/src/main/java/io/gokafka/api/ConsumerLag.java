@@ -1,5 +1,6 @@
 package io.gokafka.api;
 
+import io.gokafka.api.stability.Internal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How far a consumer group is behind in a partition. The commands, the console and the metrics all use this definition. */
+@Internal
 public final class ConsumerLag {
     private ConsumerLag() {}
 

@@ -1,5 +1,6 @@
 package io.gokafka.api;
 
+import io.gokafka.api.stability.Internal;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -11,6 +12,7 @@ import java.util.SequencedSet;
  *
  * <p><b>Threading.</b> Each method concerns the calling thread only.
  */
+@Internal
 public enum DeferredWakeUps {
 
     /** Begins a round of Raft groups. The deferring thread may block: a timer then begins the round. */

@@ -1,11 +1,13 @@
 package io.gokafka.api;
 
+import io.gokafka.api.stability.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Judges whether replicas are spread over racks as far as a cluster allows. Immutable. */
+@Internal
 public final class Racks {
     private final Map<BrokerId, String> racks = new HashMap<>();
     private final long usable;

@@ -1,5 +1,6 @@
 package io.gokafka.api;
 
+import io.gokafka.api.stability.Internal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Matcher;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
  *
  * @see <a href="https://github.com/google/re2/wiki/Syntax">RE2's syntax</a>
  */
+@Internal
 public final class RegexSize {
     /** Characters and sets, with all repetitions written out. Their compiled form takes a few MiB. */
     private static final int MOST_ATOMS = 20_000;

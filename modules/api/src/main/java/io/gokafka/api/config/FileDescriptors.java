@@ -1,5 +1,6 @@
 package io.gokafka.api.config;
 
+import io.gokafka.api.stability.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
  *
  * <p>Threading: safe for use by several threads.
  */
+@Internal
 public final class FileDescriptors {
     private static final System.Logger LOG = System.getLogger(FileDescriptors.class.getName());
     private static final Path LIMITS = Path.of("/proc/self/limits");

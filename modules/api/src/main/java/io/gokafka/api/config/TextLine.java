@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.api.stability.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -20,6 +21,7 @@ import java.util.List;
  * @param text the line without its end
  * @param isLatin1 whether the line's bytes are not UTF-8, so that {@code text} is only a guess: one character of ISO 8859-1 for each byte
  */
+@Internal
 public record TextLine(int number, String text, boolean isLatin1) {
     private static final int MAX_BYTES = 16 << 20;
 

@@ -1,8 +1,10 @@
 package io.gokafka.api.config;
 
+import io.gokafka.api.stability.Internal;
 import java.util.Map;
 
 /** The names by which Apache Kafka's brokers have the defaults of topic settings. */
+@Internal
 public final class TopicSynonyms {
     /** The broker's name for each topic setting that has one. */
     public static final Map<String, String> ON_BROKERS = Map.ofEntries(

@@ -1,9 +1,11 @@
 package io.gokafka.api.config;
 
+import io.gokafka.api.stability.Internal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Recognises the syntax of other file formats in a setting's value. Pure. */
+@Internal
 public final class ValueSlips {
     private static final Pattern QUOTED = Pattern.compile("(?s)[\"'\u201c\u201e\u2018].*[\"'\u201c\u201d\u2019]");
     private static final Pattern COMMENT = Pattern.compile("\\s(#|//|;)");

@@ -1,5 +1,6 @@
 package io.gokafka.api.memory;
 
+import io.gokafka.api.stability.Internal;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p><b>Threading.</b> Safe for use by several threads; nothing here waits.
  */
+@Internal
 public final class MemoryAccount {
     /** The account of this process. Brokers in one process share the heap, and so the account. */
     public static final MemoryAccount HEAP =

@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
@@ -9,6 +10,7 @@ import java.util.UUID;
  * @param id the name of the settings in the link's record
  * @param broker the sender
  */
+@Internal
 public record AskForSourceSettings(UUID id, BrokerId broker) implements Request<AskForSourceSettings.Result> {
     @Override
     public Destination.ChosenBroker destination() {

@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
@@ -7,6 +8,7 @@ import java.util.Arrays;
  * By what a broker tells that another broker of its cluster asks, and no client. Only a transport that brokers use among themselves carries
  * it; it is never shown. Comparing two takes the same time wherever they differ. Immutable.
  */
+@Internal
 public final class BrokerProof {
     /** What a client has: no proof. */
     public static final BrokerProof NONE = new BrokerProof(new byte[0]);

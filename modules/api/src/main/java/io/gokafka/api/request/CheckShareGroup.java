@@ -1,10 +1,13 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
+
 /**
  * Asks whether a share group exists. Only brokers may ask.
  *
  * @param group the group's name
  */
+@Internal
 public record CheckShareGroup(String group) implements Request<CheckShareGroup.Result> {
     @Override
     public Destination.GroupCoordinator destination() {

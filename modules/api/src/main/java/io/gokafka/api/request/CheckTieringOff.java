@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
@@ -7,6 +8,7 @@ import java.util.UUID;
  *
  * @param topicId the topic's id
  */
+@Internal
 public record CheckTieringOff(UUID topicId) implements Request<CheckTieringOff.Result> {
     @Override
     public Destination.AnyBroker destination() {

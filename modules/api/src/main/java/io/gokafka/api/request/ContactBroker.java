@@ -2,6 +2,7 @@ package io.gokafka.api.request;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import java.util.UUID;
  * @param caller who calls; empty for earlier versions
  * @param seen how far the caller has seen the disk of the member at the address come
  */
+@Internal
 public record ContactBroker(
         String clusterId,
         BrokerId id,

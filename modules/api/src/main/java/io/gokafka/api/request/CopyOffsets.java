@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import java.util.UUID;
  * @param term in which the sender leads the metadata
  * @param round counts the sender's readings of the source's offsets
  */
+@Internal
 public record CopyOffsets(
         String group, Map<TopicPartition, CommittedOffset> offsets, List<UUID> topicIds, long term, long round)
         implements Request<CopyOffsets.Result> {

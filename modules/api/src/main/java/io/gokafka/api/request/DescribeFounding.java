@@ -2,12 +2,14 @@ package io.gokafka.api.request;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 /** Asks a broker whether it belongs to a cluster, or is free to found one. For brokers among themselves. A starting broker answers too. */
+@Internal
 public record DescribeFounding() implements Request<DescribeFounding.Result> {
     @Override
     public Destination.ChosenBroker destination() {

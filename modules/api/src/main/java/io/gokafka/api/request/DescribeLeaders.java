@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.UUID;
 
@@ -11,6 +12,7 @@ import java.util.UUID;
  * @param confirmed whether a majority of each partition's replicas must confirm the leader after this request has arrived. A replica that is
  *     being filled confirms nothing
  */
+@Internal
 public record DescribeLeaders(List<Partition> partitions, BrokerId replica, boolean confirmed)
         implements Request<DescribeLeaders.Result> {
     public DescribeLeaders {

@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -9,6 +10,7 @@ import java.util.UUID;
  *
  * @param restore the restore's id
  */
+@Internal
 public record DescribeRestoredLogs(UUID restore) implements Request<DescribeRestoredLogs.Result> {
     @Override
     public Destination.ChosenBroker destination() {

@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.stability.Internal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Map;
  *
  * @param maxGroupBytes about how much memory the listed groups may take. With 0 or less, only the limit of the broker that answers applies
  */
+@Internal
 public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage.Result> {
     /** Asks for as many groups as the broker lists. */
     public DescribeUsage() {

@@ -1,5 +1,7 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
+
 /**
  * Reads the positions of all groups in one partition of an internal topic. Only brokers may ask.
  *
@@ -7,6 +9,7 @@ package io.gokafka.api.request;
  * @param partition a partition that the answering broker leads
  * @param metadataIndex the answering broker must know the metadata up to this index
  */
+@Internal
 public record ExportPartition(String kind, int partition, long metadataIndex)
         implements Request<ExportPartition.Result> {
     @Override

@@ -1,5 +1,7 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
+
 /**
  * Tells whether a broker sees an object in a store. Only brokers may ask.
  *
@@ -7,6 +9,7 @@ package io.gokafka.api.request;
  * @param key the object's key
  * @param content the text that the object must have; empty for any content
  */
+@Internal
 public record FindObject(String store, String key, String content) implements Request<FindObject.Result> {
     /** For an object with any content. */
     public FindObject(String store, String key) {

@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import java.util.UUID;
  * @param agrees whether an operator accepts all recoveries and missing objects so far; the leader notes that in the store
  * @param storedDigest a hash of the ranges of the stored objects; 0 when unknown
  */
+@Internal
 public record FindUnlistedObjects(UUID topicId, int partition, long storedObjects, boolean agrees, long storedDigest)
         implements Request<FindUnlistedObjects.Result> {
     /** Without a digest. */

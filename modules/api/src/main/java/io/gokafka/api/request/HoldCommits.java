@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
@@ -9,6 +10,7 @@ import java.util.UUID;
  * @param id names the hold
  * @param releases whether the hold ends
  */
+@Internal
 public record HoldCommits(int partition, UUID id, boolean releases) implements Request<HoldCommits.Result> {
     @Override
     public Destination.ChosenBroker destination() {

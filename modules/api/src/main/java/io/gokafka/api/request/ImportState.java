@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.UUID;
 
@@ -15,6 +16,7 @@ import java.util.UUID;
  * @param round counts the sender's readings of the other cluster
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes that are only passed on
+@Internal
 public record ImportState(String kind, String part, byte[] data, List<UUID> topicIds, long term, long round)
         implements Request<ImportState.Result> {
     public ImportState {

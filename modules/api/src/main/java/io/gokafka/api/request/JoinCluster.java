@@ -3,6 +3,7 @@ package io.gokafka.api.request;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.UUID;
  * @param rack where it stands; a cluster with brokers that know no racks leaves it out
  * @param consensus the name of its consensus plugin; a cluster with another one refuses a new data directory. Empty for earlier versions
  */
+@Internal
 public record JoinCluster(
         BrokerId id,
         UUID directory,

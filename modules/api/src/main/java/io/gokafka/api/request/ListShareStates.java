@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 
 /**
@@ -7,6 +8,7 @@ import java.util.List;
  *
  * @param group the share group
  */
+@Internal
 public record ListShareStates(String group) implements Request<ListShareStates.Result> {
     /** The leader of the group's partition of {@code __share_group_state}. */
     @Override

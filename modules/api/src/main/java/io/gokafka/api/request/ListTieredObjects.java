@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.UUID;
 
@@ -12,6 +13,7 @@ import java.util.UUID;
  * @param from an offset from the noted start to below the noted end of the tiered records
  * @param keepsIndexes whether an index is listed in the place of its objects
  */
+@Internal
 public record ListTieredObjects(UUID attempt, UUID topicId, int partition, long from, boolean keepsIndexes)
         implements Request<ListTieredObjects.Result> {
     /** Asks only for objects with batches. */

@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 
 /**
@@ -7,6 +8,7 @@ import java.util.List;
  *
  * @param queues partitions that the broker leads
  */
+@Internal
 public record MeasureQueues(List<Queue> queues) implements Request<MeasureQueues.Result> {
     public MeasureQueues {
         queues = List.copyOf(queues);

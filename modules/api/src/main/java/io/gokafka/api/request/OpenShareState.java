@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -10,6 +11,7 @@ import java.util.OptionalLong;
  * @param term 0 only creates a state, for no leader
  * @param startOffset creates a state that does not exist
  */
+@Internal
 public record OpenShareState(ShareState.Key key, long term, OptionalLong startOffset)
         implements Request<OpenShareState.Result> {
     /** The leader of the group's partition of {@code __share_group_state}. */

@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.UUID;
 
@@ -10,6 +11,7 @@ import java.util.UUID;
  * @param step what the broker does in the logs
  * @param logs the logs to pin; empty for the other steps. A pin of no logs pauses the broker's moves and handovers until its release
  */
+@Internal
 public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Request<PinLogs.Result> {
     public PinLogs {
         logs = List.copyOf(logs);

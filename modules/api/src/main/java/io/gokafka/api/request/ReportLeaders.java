@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.UUID;
 
@@ -10,6 +11,7 @@ import java.util.UUID;
  * @param broker the sender
  * @param leads the partitions whose leadership it has taken
  */
+@Internal
 public record ReportLeaders(BrokerId broker, List<Led> leads) implements Request<ReportLeaders.Result> {
     public ReportLeaders {
         leads = List.copyOf(leads);

@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 
 /**
@@ -10,6 +11,7 @@ import java.util.List;
  * @param group the share group; a group without members is ignored
  * @param partitions partitions that the sender leads
  */
+@Internal
 public record ReportStalledPartitions(String group, List<TopicPartition> partitions)
         implements Request<ReportStalledPartitions.Result> {
     public ReportStalledPartitions {

@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.UUID;
 
@@ -11,6 +12,7 @@ import java.util.UUID;
  * @param deletedTopics the topics whose states are deleted
  * @param deleteAll whether all states of the group are deleted
  */
+@Internal
 public record ResetShareStates(String group, List<Start> starts, List<UUID> deletedTopics, boolean deleteAll)
         implements Request<ResetShareStates.Result> {
     public ResetShareStates {

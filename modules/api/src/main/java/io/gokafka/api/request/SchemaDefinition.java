@@ -11,7 +11,7 @@ import java.util.UUID;
 /**
  * A schema as its author writes it.
  *
- * @param type the name of the format: {@link #AVRO}, {@link #PROTOBUF} or {@link #JSON}
+ * @param type the name of the format: {@link #AVRO}, {@link #PROTOBUF}, {@link #JSON}, or the name of a plugin's format
  * @param text the schema
  * @param references the registered schemas that the text uses
  * @param metadata part of the schema: the same text with other metadata has another id

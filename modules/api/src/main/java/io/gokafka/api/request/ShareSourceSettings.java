@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.Map;
 import java.util.UUID;
 
@@ -8,6 +9,7 @@ import java.util.UUID;
  *
  * @param id the name of the settings in the link's record
  */
+@Internal
 public record ShareSourceSettings(UUID id, Map<String, String> settings)
         implements Request<ShareSourceSettings.Result> {
     public ShareSourceSettings {

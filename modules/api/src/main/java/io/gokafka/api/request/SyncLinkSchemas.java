@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
@@ -8,6 +9,7 @@ import java.util.UUID;
  *
  * @param link the link's id
  */
+@Internal
 public record SyncLinkSchemas(UUID link) implements Request<SyncLinkSchemas.Result> {
     @Override
     public Destination.AnyBroker destination() {

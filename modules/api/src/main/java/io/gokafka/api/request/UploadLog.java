@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
@@ -11,6 +12,7 @@ import java.util.UUID;
  * @param from the first offset
  * @param term in which the sender leads the metadata
  */
+@Internal
 public record UploadLog(UUID attempt, UUID topicId, int partition, long from, long term)
         implements Request<UploadLog.Result> {
     @Override

@@ -1,5 +1,6 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 
 /**
@@ -8,6 +9,7 @@ import java.util.List;
  *
  * @param writes of groups in one partition of {@code __share_group_state}; at least one
  */
+@Internal
 public record WriteShareStates(List<Write> writes) implements Request<WriteShareStates.Result> {
     public WriteShareStates {
         writes = List.copyOf(writes);

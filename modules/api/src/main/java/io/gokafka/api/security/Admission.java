@@ -2,6 +2,7 @@ package io.gokafka.api.security;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.stability.Internal;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threading.</b> Safe for use by several threads. Only {@link #computeHandshake} waits.
  */
+@Internal
 public final class Admission {
     /** A handshake with a chain of certificates and a login with a usual token fit into this. */
     static final int USUAL_BYTES = 24 << 10;

@@ -2,6 +2,7 @@ package io.gokafka.api.security;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
+@Internal
 public final class CpuThreads {
     private static final int SHARE = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     private static final int MOST_THREADS = 4;

@@ -2,6 +2,7 @@ package io.gokafka.api.security;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.stability.Internal;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ import java.util.function.LongSupplier;
  *
  * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
  */
+@Internal
 public final class PortGuard {
     /**
      * What all strangers together may have sent beyond {@link Admission#USUAL_BYTES} each. This bounds the memory of unfinished logins. With

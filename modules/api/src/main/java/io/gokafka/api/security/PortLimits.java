@@ -1,6 +1,7 @@
 package io.gokafka.api.security;
 
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.stability.Internal;
 import io.gokafka.api.tls.CryptoThreads;
 import java.time.Duration;
 
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param loginTime from the accept to the end of the login
  * @param handshakes the threads that compute the port's TLS handshakes
  */
+@Internal
 public record PortLimits(String name, int connections, int strangers, Duration loginTime, CryptoThreads handshakes) {
     /** The largest token that every port takes, in bytes. */
     public static final int TOKEN_BYTES = 64 << 10;

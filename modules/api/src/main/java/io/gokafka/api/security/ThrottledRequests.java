@@ -12,6 +12,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.stability.Internal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
  * OVERLOADED}. A fetch holds none, and waits as long as it takes. A fetch waits again when other fetches of the
  * client have used the quota up meanwhile: an empty answer would look like the end of the log.
  */
+@Internal
 public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) implements Requests {
     private static final int LONGEST_WAIT_MILLIS = 2000;
 

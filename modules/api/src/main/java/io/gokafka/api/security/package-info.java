@@ -3,7 +3,7 @@
  * {@link io.gokafka.api.security.Security}, which the broker gives to its transports. The broker decides; a transport only carries logins
  * and encrypts.
  *
- * <p>{@code PortGuard}, {@code FairQueue}, {@code CpuThreads} and {@code ThrottledRequests} are shared machinery for transports.
+ * <p>{@code PortGuard}, {@code CpuThreads} and {@code ThrottledRequests} are internal machinery of the built-in transports.
  */
 @NullMarked
 package io.gokafka.api.security;

@@ -2,6 +2,7 @@ package io.gokafka.api.tls;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.CpuThreads;
+import io.gokafka.api.stability.Internal;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
+@Internal
 public final class CryptoThreads implements Executor {
     /** For handshakes on connections that carry Raft's messages. Both ends of a pair of brokers may shake hands at once. */
     public static final CryptoThreads BROKER_HANDSHAKES = new CryptoThreads("broker handshakes", 2, 4096);

@@ -1,5 +1,6 @@
 package io.gokafka.api.tls;
 
+import io.gokafka.api.stability.Internal;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -11,6 +12,7 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** An engine that passes every call to another engine. Threading: as that engine. */
+@Internal
 public abstract class ForwardingEngine extends SSLEngine {
     private final SSLEngine engine;
 

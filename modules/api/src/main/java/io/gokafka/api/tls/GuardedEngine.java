@@ -1,6 +1,7 @@
 package io.gokafka.api.tls;
 
 import io.gokafka.api.security.Tls;
+import io.gokafka.api.stability.Internal;
 import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
@@ -13,6 +14,7 @@ import javax.net.ssl.SSLException;
  *
  * <p><b>Threading.</b> One thread may unwrap while another wraps.
  */
+@Internal
 public final class GuardedEngine extends ForwardingEngine {
     /** So many records without data may come at once. A peer earns another one with each second, and with each 16 KiB of data. */
     static final int MOST_EMPTY_RECORDS = 128;

@@ -2,6 +2,7 @@ package io.gokafka.api.tls;
 
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Admission;
+import io.gokafka.api.stability.Internal;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ import javax.net.ssl.SSLSession;
  *
  * <p><b>Threading.</b> One thread may read while another writes. Any thread may close.
  */
+@Internal
 public final class TlsChannel implements ByteChannel, GatheringByteChannel {
     private final ByteChannel channel;
     private final SSLEngine engine;

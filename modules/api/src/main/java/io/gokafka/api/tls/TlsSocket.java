@@ -3,6 +3,7 @@ package io.gokafka.api.tls;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.Tls;
+import io.gokafka.api.stability.Internal;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threading.</b> One thread sets it up, before the streams are asked for. Then as {@link TlsChannel}.
  */
+@Internal
 public class TlsSocket extends Socket {
     private volatile @Nullable TlsChannel tls;
     private @Nullable PushbackInputStream plain;
