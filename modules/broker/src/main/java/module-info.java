@@ -28,4 +28,6 @@ module io.gokafka.broker {
     uses io.gokafka.api.transport.ClientTransportProvider;
     uses io.gokafka.api.transport.TransportProvider;
     uses io.gokafka.broker.extension.BrokerFeature;
+    uses io.gokafka.broker.metadata.MetadataPart;
+    uses io.gokafka.broker.topic.TopicSetting.Provider;
 }

@@ -3,13 +3,17 @@ package io.gokafka.broker;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.datadir.DataDirectory;
+import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.lifecycle.BrokerStartup;
 import io.gokafka.broker.lifecycle.RunningBroker;
 import io.gokafka.broker.plugin.Plugins;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * A broker in this process.
@@ -35,7 +39,11 @@ public final class Broker implements AutoCloseable {
      * @throws io.gokafka.api.storage.StorageException when the disk fails, or what is on it is damaged
      */
     public static Broker start(LoadedConfig config, Plugins plugins) {
-        return new Broker(BrokerStartup.start(config, plugins, BuiltInFeatures.all(), version()));
+        List<BrokerFeature> added = plugins.features(); // first, because a built-in feature may read the topic settings
+        List<BrokerFeature> features = Stream.concat(BuiltInFeatures.all().stream(), added.stream())
+                .sorted(Comparator.comparingInt(BrokerFeature::order))
+                .toList();
+        return new Broker(BrokerStartup.start(config, plugins, features, version()));
     }
 
     /** The version of this code. */

@@ -21,7 +21,7 @@ public final class Main {
     public static void main(String[] args) {
         // Not System.out: it would swallow that nobody reads any more, or that the disk is full.
         Terminal terminal = terminal(System.in, new FileOutputStream(FileDescriptor.out), System.err);
-        System.exit(run(() -> Arguments.typed(args), terminal, new PluginConnector()));
+        System.exit(run(() -> Arguments.typed(args), terminal, new PluginConnector(terminal)));
     }
 
     /**
@@ -30,7 +30,8 @@ public final class Main {
      * @return the exit code
      */
     public static int run(String[] args, InputStream in, OutputStream out, PrintStream err) {
-        return run(() -> List.of(args), terminal(in, out, err), new PluginConnector());
+        Terminal terminal = terminal(in, out, err);
+        return run(() -> List.of(args), terminal, new PluginConnector(terminal));
     }
 
     /** Runs a command in a world of the caller's. */

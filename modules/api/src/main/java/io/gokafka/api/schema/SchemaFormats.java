@@ -54,10 +54,12 @@ public final class SchemaFormats {
                     found.size() + " plugins offer the schema type " + name + ": remove all but one");
         }
         List<String> names = names();
-        throw new SchemaException.UnknownFormat("there is no schema type '" + name + "'; "
-                + (names.isEmpty()
-                        ? "the plugin schema-formats is not installed"
-                        : "available: " + String.join(", ", names)));
+        throw new SchemaException.UnknownFormat(
+                "there is no schema type '" + name + "'; "
+                        + (names.isEmpty()
+                                ? "the plugin schema-formats is not installed"
+                                : "available: " + String.join(", ", names)
+                                        + ". For another type, brokers and commands need its plugin in plugins/ or in plugin-dirs (GOKAFKA_PLUGIN_DIRS)"));
     }
 
     private List<SchemaFormat> load() {

@@ -12,6 +12,9 @@ import java.util.ServiceLoader;
 final class BuiltInPlugins implements PluginSource {
     static final String LOCATION = "built in";
 
+    /** The features of gokafka itself are no plugins. */
+    private static final String OWN_FEATURES = "io.gokafka.broker.feature.";
+
     private final Map<PluginKind, List<FoundPlugin>> found = new EnumMap<>(PluginKind.class);
 
     @Override
@@ -31,7 +34,7 @@ final class BuiltInPlugins implements PluginSource {
         ServiceLoader<?> loader = ServiceLoader.load(kind.spi(), kind.spi().getClassLoader());
         return PluginInstances.of(kind, LOCATION, loader, type -> {
             ModuleLayer own = type.getModule().getLayer();
-            return own == null || own == layer;
+            return (own == null || own == layer) && !type.getName().startsWith(OWN_FEATURES);
         });
     }
 }

@@ -22,10 +22,22 @@ import org.jspecify.annotations.Nullable;
  * of the folder is first asked for, as scanning its jars costs start-up time; a folder that turns out to be broken stays so.
  */
 final class PluginFolder implements PluginSource {
+    /** Opening these folders in each search would slow down every start. */
+    private static final Set<String> SHIPPED = Set.of(
+            "consensus-jgroups",
+            "objects-file",
+            "objects-s3",
+            "schema-formats",
+            "storage-file",
+            "storage-rocksdb",
+            "transport-grpc",
+            "transport-kafka");
+
     private final Path folder;
     private final Map<PluginKind, List<FoundPlugin>> found = new EnumMap<>(PluginKind.class);
     private @Nullable ModuleLayer layer;
     private @Nullable String problem;
+    private boolean hasWarned;
 
     PluginFolder(Path folder) {
         this.folder = folder;
@@ -33,6 +45,15 @@ final class PluginFolder implements PluginSource {
 
     String name() {
         return folder.getFileName().toString();
+    }
+
+    /** Whether the folder comes with gokafka, so that its name tells what the folder has. */
+    boolean isShipped() {
+        return SHIPPED.contains(name());
+    }
+
+    boolean isNamedFor(PluginKind kind) {
+        return name().startsWith(kind.folderName(""));
     }
 
     @Override
@@ -57,6 +78,14 @@ final class PluginFolder implements PluginSource {
         } catch (ConfigException e) {
             problem = Reasons.of(e);
             throw e;
+        }
+    }
+
+    /** For a search that goes on without this broken folder. */
+    synchronized void warnOnce() {
+        if (!hasWarned) {
+            hasWarned = true;
+            System.getLogger(Plugins.class.getName()).log(System.Logger.Level.WARNING, "{0}", problem);
         }
     }
 

@@ -7,6 +7,7 @@ import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
+import io.gokafka.broker.extension.BrokerFeature;
 
 /** What a plugin can be. */
 public enum PluginKind {
@@ -17,10 +18,12 @@ public enum PluginKind {
     CLIENT_TRANSPORT("client transport", "transport", ClientTransportProvider.class),
     /** Reads another cluster for a link; it lives in the folder of the transport whose protocol it speaks. */
     SOURCE("source", "transport", SourceProvider.class),
-    /** A schema language. Formats live in the folders whose names begin with {@code schema-}. */
+    /** A schema language. */
     SCHEMA_FORMAT("schema format", "schema", SchemaFormat.class),
     /** Keeps backups. The plugin's name is the scheme of its URLs. */
-    OBJECT_STORE("object store", "objects", ObjectStoreProvider.class);
+    OBJECT_STORE("object store", "objects", ObjectStoreProvider.class),
+    /** A feature that is no part of gokafka. A broker runs every installed feature. */
+    FEATURE("feature", "feature", BrokerFeature.class);
 
     private final String title;
     private final String folderPrefix;
@@ -51,6 +54,7 @@ public enum PluginKind {
             case SOURCE -> ((SourceProvider) provider).name();
             case SCHEMA_FORMAT -> ((SchemaFormat) provider).name();
             case OBJECT_STORE -> ((ObjectStoreProvider) provider).name();
+            case FEATURE -> ((BrokerFeature) provider).name();
         };
     }
 

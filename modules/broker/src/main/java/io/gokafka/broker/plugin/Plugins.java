@@ -8,9 +8,11 @@ import io.gokafka.api.objects.ObjectStoreProvider;
 import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.source.SourceProvider;
+import io.gokafka.api.stability.Unstable;
 import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
+import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.lifecycle.PluginLookup;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -163,10 +165,17 @@ public final class Plugins implements PluginLookup {
                 (ObjectStoreProvider) find(PluginKind.OBJECT_STORE, name).provider());
     }
 
-    /** The names of the built-in object stores, and of those in the folders named {@code objects-*}. Opens no folder. */
+    /** The names of the installed object stores. Opens no folder that comes with gokafka. */
     @Override
     public List<String> objectStoreNames() {
-        return names(PluginKind.OBJECT_STORE);
+        Stream<String> added = folders.stream()
+                .filter(folder -> !folder.isShipped())
+                .flatMap(folder -> unlessBroken(folder, PluginKind.OBJECT_STORE))
+                .map(FoundPlugin::name);
+        return Stream.concat(names(PluginKind.OBJECT_STORE).stream(), added)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The names of the built-in storages, and of those in the folders named {@code storage-*}. Opens no folder. */
@@ -188,19 +197,48 @@ public final class Plugins implements PluginLookup {
                 .toList();
     }
 
-    /** The built-in schema formats, and those in the folders named {@code schema-*}. The folders are opened at the result's first use. */
+    /** The installed schema formats. The folders are opened at the result's first use. */
     @Override
     public SchemaFormats schemaFormats() {
-        return SchemaFormats.of(
-                () -> Stream.concat(Stream.of(builtIn), folders.stream().filter(Plugins::holdsFormats))
-                        .flatMap(source -> source.plugins(PluginKind.SCHEMA_FORMAT).stream())
-                        .map(plugin -> (SchemaFormat) plugin.provider())
-                        .toList());
+        return SchemaFormats.of(() -> Stream.concat(
+                        builtIn.plugins(PluginKind.SCHEMA_FORMAT).stream(), inFolders(PluginKind.SCHEMA_FORMAT))
+                .map(plugin -> (SchemaFormat) plugin.provider())
+                .toList());
     }
 
-    private static boolean holdsFormats(PluginSource source) {
-        return source instanceof PluginFolder folder
-                && folder.name().startsWith(PluginKind.SCHEMA_FORMAT.folderName(""));
+    /**
+     * The features in the plugin folders. Also adds their topic settings and metadata records to this process, so call this method before anything reads a
+     * cluster's metadata.
+     *
+     * @throws ConfigException when a feature is broken or installed twice, or when this process has read metadata without the feature
+     */
+    @Unstable
+    public List<BrokerFeature> features() {
+        List<FoundPlugin> found = inFolders(PluginKind.FEATURE).toList();
+        found.forEach(feature -> only(named(found.stream(), feature.name())));
+        return FeaturePlugins.install(found);
+    }
+
+    @Override
+    public List<String> featureNames() {
+        return inFolders(PluginKind.FEATURE).map(FoundPlugin::name).toList();
+    }
+
+    /** All plugins of a kind. A broken folder is an error only if its name says that the folder has this kind. */
+    private Stream<FoundPlugin> inFolders(PluginKind kind) {
+        return folders.stream()
+                .filter(folder -> folder.isNamedFor(kind) || !folder.isShipped())
+                .flatMap(
+                        folder -> folder.isNamedFor(kind) ? folder.plugins(kind).stream() : unlessBroken(folder, kind));
+    }
+
+    private static Stream<FoundPlugin> unlessBroken(PluginFolder folder, PluginKind kind) {
+        try {
+            return folder.plugins(kind).stream();
+        } catch (ConfigException _) {
+            folder.warnOnce();
+            return Stream.empty();
+        }
     }
 
     /** All plugins, by kind and name, and after them the folders that are broken. Opens every folder. */
@@ -216,11 +254,16 @@ public final class Plugins implements PluginLookup {
 
     private static Stream<PluginInfo> describe(PluginSource source) {
         try {
-            return Arrays.stream(PluginKind.values())
+            List<PluginInfo> found = Arrays.stream(PluginKind.values())
                     .flatMap(kind -> source.plugins(kind).stream())
                     .map(FoundPlugin::info)
-                    .toList()
-                    .stream();
+                    .toList();
+            return found.isEmpty() && source instanceof PluginFolder folder
+                    ? Stream.of(PluginInfo.broken(
+                            folder.name(),
+                            folder.location(),
+                            "no jar declares a plugin: name the provider in module-info.java or in META-INF/services"))
+                    : found.stream();
         } catch (ConfigException e) {
             String name = source instanceof PluginFolder folder ? folder.name() : source.location();
             return Stream.of(PluginInfo.broken(name, source.location(), Reasons.of(e)));

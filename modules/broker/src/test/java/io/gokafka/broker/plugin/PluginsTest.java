@@ -142,7 +142,7 @@ class PluginsTest {
         SchemaFormats formats = Plugins.discover(List.of(plugins)).schemaFormats();
 
         assertEquals(
-                "there is no schema type 'XML'; available: AVRO, JSON, PROTOBUF",
+                "there is no schema type 'XML'; available: AVRO, JSON, PROTOBUF. For another type, brokers and commands need its plugin in plugins/ or in plugin-dirs (GOKAFKA_PLUGIN_DIRS)",
                 assertThrows(SchemaException.UnknownFormat.class, () -> formats.get("XML"))
                         .getMessage());
     }

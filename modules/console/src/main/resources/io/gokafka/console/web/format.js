@@ -44,7 +44,7 @@ const exact = units => text => {
 export const durationInput = exact(TIMES);
 export const sizeInput = exact(SIZES);
 
-export const formatName = format => (format === 'JSON' ? 'JSON Schema' : format[0] + format.slice(1).toLowerCase());
+export const formatName = format => ({ AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' })[format] ?? format;
 
 /** In local time. Sweden writes dates as ISO 8601 does. */
 export const clock = millis => new Date(millis).toLocaleTimeString('sv');

@@ -6,6 +6,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Security;
+import io.gokafka.api.stability.Unstable;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.http.HttpPort;
 import io.gokafka.broker.security.access.FeatureRules;
@@ -13,11 +14,19 @@ import java.util.List;
 
 /**
  * A part of the broker that the kernel works without, such as consumer groups. {@link java.util.ServiceLoader} finds the features, and the kernel knows none by name.
+ * A plugin folder can bring a feature too. This contract may change in any version.
  *
  * <p>Lifecycle: a feature has no state of a broker; {@link #create} makes the {@link Instance} that has it. Threading: the thread that starts the
  * broker calls all methods. Failure: an exception stops the start, and the kernel closes what it has opened.
  */
+@Unstable
 public interface BrokerFeature {
+    /** The name in {@code gokafka plugins list} and in the log, in lower case. By default, the last part of the package's name. */
+    default String name() {
+        String name = getClass().getPackageName();
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
     /**
      * Features are installed in ascending order. A feature that provides a service comes before the features that use the service. The built-in
      * features have numbers below the default, except for the feature that reports on all others.

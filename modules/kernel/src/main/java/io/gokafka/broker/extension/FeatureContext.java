@@ -1,5 +1,6 @@
 package io.gokafka.broker.extension;
 
+import io.gokafka.api.stability.Unstable;
 import io.gokafka.broker.hosting.InternalTopic;
 import io.gokafka.broker.http.HttpRoutes;
 import io.gokafka.broker.limit.StateLimit;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
  *
  * <p>Threading: for the thread that starts the broker. A feature keeps no reference after {@link BrokerFeature.Instance#install}.
  */
+@Unstable
 public final class FeatureContext {
     private final KernelServices kernel;
     private final List<String> leftBehind = new ArrayList<>();

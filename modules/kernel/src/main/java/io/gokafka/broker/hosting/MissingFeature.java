@@ -4,7 +4,9 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.topic.TopicSetting;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** The errors of a broker that runs without a feature. Their code is {@code UNSUPPORTED}. */
 public final class MissingFeature {
@@ -12,14 +14,18 @@ public final class MissingFeature {
 
     /** A warning for the operator, if the metadata has records or topic settings that no feature of this broker knows. */
     public static List<String> warnings(ClusterImage image) {
-        boolean isMissing = image.hasUnreadRecords()
-                || image.topics().values().stream()
-                        .flatMap(topic -> topic.configs().keySet().stream())
-                        .anyMatch(name -> !TopicSetting.isKnown(name));
-        return isMissing
-                ? List.of(
-                        "The broker runs without a feature that the cluster uses, and refuses the topics that need the feature. Start the broker with all jars of gokafka.")
-                : List.of();
+        Optional<String> setting = image.topics().values().stream()
+                .flatMap(topic -> topic.configs().keySet().stream()
+                        .filter(name -> !TopicSetting.isKnown(name))
+                        .map(name -> "the setting " + name + " of topic '" + topic.name() + "'"))
+                .min(Comparator.naturalOrder());
+        if (setting.isEmpty() && !image.hasUnreadRecords()) {
+            return List.of();
+        }
+        return List.of(
+                "The broker runs without a feature that the cluster uses, and refuses the topics that need the feature."
+                        + " Start the broker with all jars of gokafka and the feature's plugin"
+                        + setting.map(text -> ", or delete " + text).orElse("") + ".");
     }
 
     /** For a request that no feature of this broker has. */

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * @param sources finds a source by name, when a link first needs it
  * @param schemaFormats the schema formats, which are loaded at their first use
  * @param objectStores opens object stores, whose plugins are loaded at their first use
+ * @param featureNames the features that come from plugin folders
  * @param settings all settings, each known and allowed
  * @param keys the keys of all settings except those of storages and consensus plugins
  */
@@ -52,6 +53,7 @@ record LoadedPlugins(
         Function<String, SourceProvider> sources,
         SchemaFormats schemaFormats,
         ObjectStores objectStores,
+        List<String> featureNames,
         Settings settings,
         List<ConfigKey<?>> keys) {
 
@@ -89,6 +91,7 @@ record LoadedPlugins(
                 plugins::source,
                 plugins.schemaFormats(),
                 new PluginStores(plugins, settings),
+                plugins.featureNames(),
                 settings,
                 keys);
     }
@@ -104,6 +107,7 @@ record LoadedPlugins(
                 sources,
                 schemaFormats,
                 objectStores,
+                featureNames,
                 settings,
                 keys);
     }
@@ -175,6 +179,7 @@ record LoadedPlugins(
     List<String> names(String storage) {
         List<String> names = new ArrayList<>(List.of("storage=" + storage, "consensus=" + consensus.name()));
         transports.forEach(t -> names.add("transport=" + t.name()));
+        featureNames.forEach(name -> names.add("feature=" + name));
         return names;
     }
 }

@@ -59,4 +59,9 @@ public interface PluginLookup {
 
     /** The installed schema formats. */
     SchemaFormats schemaFormats();
+
+    /** The names of the features that come from plugin folders. */
+    default List<String> featureNames() {
+        return List.of();
+    }
 }

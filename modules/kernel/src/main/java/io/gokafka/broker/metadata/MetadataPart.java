@@ -1,5 +1,6 @@
 package io.gokafka.broker.metadata;
 
+import io.gokafka.api.stability.Unstable;
 import io.gokafka.broker.state.FeatureLevel;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -16,12 +17,13 @@ import java.util.UUID;
  *
  * <p>Threading: any thread calls these methods, which are pure and quick. Errors: a check refuses by a {@link RequestException}.
  */
+@Unstable
 public interface MetadataPart {
     /**
      * A kind of record. The type and the version are the record's key in the log.
      *
      * @param type 64 to 95 for a record that a broker without the feature stores and passes on. 96 to 127 for a record that stops such a broker. Lower
-     *     types are the kernel's, or are older than this rule
+     *     types are the kernel's, or are older than this rule. Plugins have 80 to 95, and no other types
      * @param version 1 to 127
      * @param needs the level from which on all brokers can read the record
      */

@@ -14,7 +14,7 @@ import java.util.ServiceLoader;
 
 /** The features' parts of one replica of the metadata. For the thread of its {@link ClusterState}. */
 final class MetadataParts {
-    /** The parts on this process's module path or class path. */
+    /** The parts on this process's module path or class path, and in its plugin folders. */
     static final List<MetadataPart> INSTALLED = FeatureServices.load(
             MetadataPart.class, ServiceLoader.load(MetadataPart.class, MetadataPart.class.getClassLoader()));
 

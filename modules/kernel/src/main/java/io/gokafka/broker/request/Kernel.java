@@ -1,6 +1,7 @@
 package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.stability.Unstable;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.hosting.LeaderReports;
@@ -12,6 +13,7 @@ import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.security.BrokerSecurity;
 
 /** The kernel as features see it. All parts live as long as the broker, and are safe for use by several threads. */
+@Unstable
 public interface Kernel {
     /** This broker. */
     BrokerId self();

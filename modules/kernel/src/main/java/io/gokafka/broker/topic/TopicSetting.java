@@ -3,6 +3,7 @@ package io.gokafka.broker.topic;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.stability.Unstable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
  *     the broker's defaults this is the setting's default
  * @param change the settings with another value; throws {@link IllegalArgumentException} that says what is wrong with the value
  */
+@Unstable
 public record TopicSetting(
         String name,
         DescribeConfig.Type type,
@@ -79,19 +81,21 @@ public record TopicSetting(
      */
     public static TopicSetting named(String name) {
         return Optional.ofNullable(TopicSettings.BY_NAME.get(name))
-                .orElseThrow(() -> TopicConfig.invalid("topic setting '" + name + "' is not supported: allowed are "
-                        + String.join(
-                                ", ",
-                                TopicSettings.EFFECTIVE.stream()
-                                        .map(TopicSetting::name)
-                                        .toList())
-                        + ", deletion.protection, local.retention.{bytes,ms}, remote.storage.enable, remote.log.{copy.disable,delete.on.disable}"
-                        + TopicSettings.OF_FEATURES.stream()
-                                .filter(setting -> !setting.isAlias())
-                                .map(setting -> ", " + setting.name())
-                                .sorted()
-                                .collect(Collectors.joining())
-                        + ", and those that only tune Apache Kafka"));
+                .orElseThrow(
+                        () -> TopicConfig.invalid(
+                                "topic setting '" + name + "' is not supported: allowed are "
+                                        + String.join(
+                                                ", ",
+                                                TopicSettings.EFFECTIVE.stream()
+                                                        .map(TopicSetting::name)
+                                                        .toList())
+                                        + ", deletion.protection, local.retention.{bytes,ms}, remote.storage.enable, remote.log.{copy.disable,delete.on.disable}"
+                                        + TopicSettings.OF_FEATURES.stream()
+                                                .filter(setting -> !setting.isAlias())
+                                                .map(setting -> ", " + setting.name())
+                                                .sorted()
+                                                .collect(Collectors.joining())
+                                        + ", and those that only tune Apache Kafka. A setting of a plugin needs that plugin on every broker"));
     }
 
     /**

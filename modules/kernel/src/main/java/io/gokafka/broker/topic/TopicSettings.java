@@ -239,8 +239,11 @@ final class TopicSettings {
             .toList();
 
     /** Two settings of one name stop the process here. */
-    static final Map<String, TopicSetting> BY_NAME =
-            ALL.stream().collect(Collectors.toMap(TopicSetting::name, setting -> setting));
+    static final Map<String, TopicSetting> BY_NAME = ALL.stream()
+            .collect(Collectors.toMap(TopicSetting::name, setting -> setting, (first, _) -> {
+                throw new IllegalStateException("two topic settings have the name '" + first.name()
+                        + "': remove a feature that has this setting");
+            }));
 
     private TopicSettings() {}
 

@@ -1,12 +1,16 @@
 package io.gokafka.broker.service;
 
+import io.gokafka.api.config.ConfigException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +21,38 @@ import org.jspecify.annotations.Nullable;
 public final class FeatureServices {
     private static final String LIST = "META-INF/gokafka-features";
 
+    /** The providers of plugin folders, by service and class. Guarded by the class's lock, as is {@link #LOADED}. */
+    private static final Map<Class<?>, Map<Class<?>, Object>> ADDED = new HashMap<>();
+
+    private static final Set<Class<?>> LOADED = new HashSet<>();
+
     private FeatureServices() {}
 
     /**
-     * A new object of each provider, sorted by the names of the classes.
+     * Adds the providers of a plugin folder to the results of {@link #load}. A class that was added before is skipped.
+     *
+     * @throws ConfigException when the service was loaded without one of these providers
+     */
+    public static synchronized <T> void add(Class<T> service, List<T> providers) {
+        Map<Class<?>, Object> added = ADDED.computeIfAbsent(service, _ -> new HashMap<>());
+        for (T provider : providers) {
+            if (LOADED.contains(service) && !added.containsKey(provider.getClass())) {
+                throw new ConfigException(
+                        "the first broker of a JVM fixes the topic settings and the metadata records: give all brokers of this JVM the same plugins");
+            }
+            added.putIfAbsent(provider.getClass(), provider);
+        }
+    }
+
+    private static synchronized <T> List<T> takeAdded(Class<T> service) {
+        LOADED.add(service);
+        return ADDED.getOrDefault(service, Map.of()).values().stream()
+                .map(service::cast)
+                .toList();
+    }
+
+    /**
+     * A new object of each declared provider, and the added providers, sorted by the names of the classes.
      *
      * @param declared the loader of a module that {@code uses} the service
      * @throws ServiceConfigurationError when a provider cannot be made
@@ -28,6 +60,7 @@ public final class FeatureServices {
     public static <T> List<T> load(Class<T> service, ServiceLoader<T> declared) {
         Map<String, T> found = new TreeMap<>();
         declared.forEach(provider -> found.put(provider.getClass().getName(), provider));
+        takeAdded(service).forEach(provider -> found.put(provider.getClass().getName(), provider));
         if (!service.getModule().isNamed()) {
             listed(service).forEach(name -> found.computeIfAbsent(name, _ -> create(service, name)));
         }

@@ -9,24 +9,19 @@ import io.gokafka.cli.schema.SchemaName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** How a file is read as a schema. */
 final class SchemaFileOptions {
-    /** The names are the registry's. */
-    enum Type {
-        AVRO,
-        PROTOBUF,
-        JSON
-    }
 
     @Parameter(
             names = "--type",
             order = 10,
-            placeholder = "avro|protobuf|json",
-            description = "The schema's format (default: by the file's name and content)")
-    private @Nullable Type type;
+            placeholder = "avro|protobuf|json|NAME",
+            description = "The schema's format, also that of a plugin (default: by the file's name and content)")
+    private @Nullable String type;
 
     @Parameter(
             names = "--reference",
@@ -45,10 +40,11 @@ final class SchemaFileOptions {
                 references.stream().map(SchemaFileOptions::reference).toList();
         String text = SchemaFile.text(file, terminal.in());
         String format = Optional.ofNullable(type)
-                .map(Type::name)
+                .map(name -> name.toUpperCase(Locale.ROOT))
                 .or(() -> SchemaFile.type(file, text))
-                .orElseThrow(() -> CliException.usage(
-                        "the format of the schema is not clear; add --type avro, --type protobuf or --type json"));
+                .orElseThrow(
+                        () -> CliException.usage(
+                                "the format of the schema is not clear; add --type avro, --type protobuf or --type json, or the type of a plugin"));
         return new SchemaDefinition(format, text, parsed);
     }
 

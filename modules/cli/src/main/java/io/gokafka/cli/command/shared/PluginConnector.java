@@ -1,31 +1,66 @@
 package io.gokafka.cli.command.shared;
 
+import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.schema.SchemaFormats;
+import io.gokafka.api.transport.ClientTransportProvider;
+import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.config.Installation;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.cli.contact.Contact;
 import io.gokafka.cli.contact.FirstContact;
 import io.gokafka.cli.contact.Search;
+import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.text.Texts;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import java.util.Map;
+import java.util.Optional;
 
 /** Opens clients that speak gRPC, by the plugin of that name; it is looked for only when a command connects. */
 public final class PluginConnector implements Connector {
     private static final String TRANSPORT = "grpc";
 
+    private final Terminal terminal;
+
+    /** Takes {@code plugin-dirs} from the terminal's environment, or from the configuration file that a broker would read. */
+    public PluginConnector(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
     @Override
     public GokafkaClient connect(ClientConfig config) {
-        return GokafkaClient.connect(config, plugins().clientTransport(TRANSPORT));
+        return GokafkaClient.connect(config, transport());
     }
 
     @Override
     public SchemaFormats schemaFormats() {
-        return plugins().schemaFormats();
+        return configured().schemaFormats();
     }
 
-    private static Plugins plugins() {
-        return Plugins.discover(Installation.current().pluginFolders(Settings.defaults()));
+    /** Most commands need only the installation's own transport, and so do not read a broker's configuration. */
+    private ClientTransportProvider transport() {
+        try {
+            return plugins(Settings.defaults()).clientTransport(TRANSPORT);
+        } catch (ConfigException _) {
+            return configured().clientTransport(TRANSPORT);
+        }
+    }
+
+    /** The configuration is a broker's, so a fault in the configuration must not stop a client. */
+    private Plugins configured() {
+        try {
+            return plugins(ConfigLoader.load(Optional.empty(), terminal.environment(), Map.of())
+                    .settings());
+        } catch (ConfigException e) {
+            terminal.err()
+                    .println("warning: plugin-dirs is ignored: " + Texts.printable(String.valueOf(e.getMessage())));
+            return plugins(Settings.defaults());
+        }
+    }
+
+    private static Plugins plugins(Settings settings) {
+        return Plugins.discover(Installation.current().pluginFolders(settings));
     }
 
     @Override

@@ -43,6 +43,8 @@ final class StorageOptions {
             description = "A setting that overrides the file; may be repeated")
     private List<String> settings = new ArrayList<>();
 
+    private @Nullable Plugins plugins;
+
     private LoadedConfig load(Invocation invocation) {
         return ConfigLoader.load(
                 Optional.ofNullable(config),
@@ -56,8 +58,12 @@ final class StorageOptions {
     }
 
     private Plugins plugins(Invocation invocation) {
-        return Plugins.discover(
-                Installation.current().pluginFolders(load(invocation).settings()));
+        if (plugins == null) {
+            plugins = Plugins.discover(
+                    Installation.current().pluginFolders(load(invocation).settings()));
+            var _ = plugins.features(); // the metadata may have their records
+        }
+        return plugins;
     }
 
     /** Refuses a broker whose consensus plugin declares that it cannot go on without a majority. */

@@ -1,11 +1,19 @@
 // Registering a schema. The first submit checks the compatibility, and the second one registers what was checked.
 import { html, useState } from '../lib.js';
-import { call, path } from '../api.js';
+import { call, path, useApi } from '../api.js';
 import { schemaLink } from '../address.js';
 import { formatName, pairs, sentence, visible } from '../format.js';
 import { Change, Field } from '../forms.js';
 
-const FORMATS = Object.fromEntries(['AVRO', 'PROTOBUF', 'JSON'].map(format => [format, formatName(format)]));
+/** Plugins change only at a broker's start. */
+const REFRESH_MILLIS = 60000;
+
+function Format({ chosen = 'AVRO' }) {
+  const { data, error } = useApi('schema-formats', {}, REFRESH_MILLIS);
+  // The chosen format stays first, so the answer does not move the selection.
+  const options = Object.fromEntries([chosen, ...(data?.formats ?? [])].map(format => [format, formatName(format)]));
+  return html`<${Field} label="Format" name="format" options=${options} defaultValue=${chosen} hint=${error?.message} />`;
+}
 
 function reference([name, target]) {
   const [, subject, version] = target.match(/^(.*?)(?:@(\d+))?$/);
@@ -30,7 +38,7 @@ export function Register({ subject: fixed, shown }) {
     <${Change} label=${fixed ? 'Register a version' : 'Register a schema'} submit=${verdict?.compatible ? 'Register' : 'Check'} primary action=${act}
       onInput=${() => setVerdict()} onClose=${() => setVerdict()}>
       ${!fixed && html`<${Field} label="Subject" name="subject" required hint="The values of topic orders have the subject orders-value." />`}
-      <${Field} label="Format" name="format" options=${FORMATS} defaultValue=${shown?.version.type} />
+      <${Format} chosen=${shown?.version.type} />
       <${Field} label="Schema" name="text" rows="10" required defaultValue=${shown?.text} />
       <${Field} label="References" name="references" rows="2" hint="One NAME=SUBJECT@VERSION on each line, such as money.proto=money@1."
         defaultValue=${shown?.references.map(each => `${each.name}=${each.subject}@${each.version}`).join('\n')} />

@@ -35,9 +35,11 @@ public final class SettingValues {
         }
     }
 
-    /** Throws {@link RequestException} for a new value that no topic can have. */
+    /** Throws {@link RequestException} for a new value that no topic can have. The brokers judge an unknown name, which may be a plugin's. */
     public static void checkForTopic(String name, String value) {
-        var _ = TopicSetting.named(name).apply(DynamicSettings.USUAL_TOPIC, value);
+        if (TopicSetting.isKnown(name)) {
+            var _ = TopicSetting.named(name).apply(DynamicSettings.USUAL_TOPIC, value);
+        }
         TopicSetting.refuseAmbiguous(name, value);
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gokafka.api.schema.Incompatibility;
 import io.gokafka.api.schema.ParsedSchema;
@@ -48,7 +49,26 @@ public abstract class SchemaFormatContract {
             String record,
             String wrongRecord,
             String referring,
-            ReferencedSchema reference) {}
+            ReferencedSchema reference) {
+        /** For a format without references. The contract then skips the tests of references. */
+        public Samples(
+                String schema,
+                String compatible,
+                String incompatible,
+                String field,
+                String record,
+                String wrongRecord) {
+            this(
+                    schema,
+                    compatible,
+                    incompatible,
+                    field,
+                    record,
+                    wrongRecord,
+                    "",
+                    new ReferencedSchema("unused", schema));
+        }
+    }
 
     /** The format under test. */
     protected abstract SchemaFormat format();
@@ -105,6 +125,7 @@ public abstract class SchemaFormatContract {
 
     @Test
     void referenceMustBeGiven() {
+        assumeFalse(samples().referring().isEmpty(), "the format has no references");
         List<ReferencedSchema> references = List.of(samples().reference());
         ParsedSchema referring = format().parse(samples().referring(), references);
         assertEquals(
@@ -115,6 +136,7 @@ public abstract class SchemaFormatContract {
 
     @Test
     void brokenReferenceIsNamed() {
+        assumeFalse(samples().referring().isEmpty(), "the format has no references");
         String name = samples().reference().name();
         var refusal = assertThrows(
                 SchemaException.InvalidSchema.class,

@@ -10,6 +10,7 @@ import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.schema.ParsedSchema;
 import io.gokafka.api.schema.SchemaException;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.security.CpuThreads;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * The names that the record name strategies make subjects of: an Avro record's full name, a Protobuf message's full name, a JSON Schema's title.
@@ -68,7 +70,7 @@ final class RecordNames {
             case SchemaDefinition.PROTOBUF -> protobufName(schema, message);
             case SchemaDefinition.AVRO -> object(schema.schema()).flatMap(RecordNames::avroName);
             case SchemaDefinition.JSON -> object(schema.schema()).flatMap(json -> text(json, "title"));
-            default -> Optional.empty();
+            default -> parsed(schema, RecordNames::onlyName);
         };
     }
 
@@ -76,10 +78,18 @@ final class RecordNames {
         ByteBuffer indexes = ByteBuffer.allocate(VARINT_BYTES * (message.size() + 1));
         Varint.writeLong(indexes, message.size());
         message.forEach(index -> Varint.writeLong(indexes, index));
+        return parsed(schema, each -> each.messageName(Arrays.copyOf(indexes.array(), indexes.position())));
+    }
+
+    /** The check reads no payload of a plugin's format, and so cannot choose among several messages. */
+    private static Optional<String> onlyName(ParsedSchema schema) {
+        List<String> names = schema.messageNames();
+        return names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty();
+    }
+
+    private Optional<String> parsed(DescribeSchema.Result schema, Function<ParsedSchema, Optional<String>> name) {
         try {
-            return schema.schema()
-                    .parseRegistered(formats, schema.dependencies())
-                    .messageName(Arrays.copyOf(indexes.array(), indexes.position()));
+            return name.apply(schema.schema().parseRegistered(formats, schema.dependencies()));
         } catch (SchemaException.InvalidData e) {
             return Optional.empty();
         } catch (SchemaException e) {

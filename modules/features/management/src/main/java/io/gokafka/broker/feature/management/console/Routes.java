@@ -51,6 +51,7 @@ final class Routes {
                 Route.of("GET groups/*/offsets", SHOWS, OffsetCalls::list),
                 Route.of("GET groups/*/reset", SHOWS, OffsetCalls::preview),
                 Route.of("PUT groups/*/offsets", CHANGES, OffsetCalls::set),
+                Route.of("GET schema-formats", SHOWS, SchemaCalls::formats),
                 Route.of("GET schemas", SHOWS, SchemaCalls::list),
                 Route.of("GET schemas/*", SHOWS, SchemaCalls::describe),
                 Route.of("GET schemas/*/versions", SHOWS, SchemaCalls::versions),

@@ -51,6 +51,11 @@ public final class SchemaCache {
         return schema;
     }
 
+    /** The names of the installed formats. Throws {@link SchemaException} when a plugin is broken. */
+    List<String> formatNames() {
+        return formats.names();
+    }
+
     private synchronized @Nullable Entry cached(int id) {
         return entries.get(id);
     }

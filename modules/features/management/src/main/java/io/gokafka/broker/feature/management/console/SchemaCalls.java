@@ -58,7 +58,19 @@ final class SchemaCalls {
 
     private record Text(String text, Optional<String> problem) {}
 
+    private record Formats(List<String> formats) {}
+
     private SchemaCalls() {}
+
+    static Object formats(Call call) {
+        return call.compute(() -> {
+            try {
+                return new Formats(call.backend().schemas().formatNames());
+            } catch (SchemaException e) {
+                throw new RequestException(ErrorCode.UNSUPPORTED, String.valueOf(e.getMessage()));
+            }
+        });
+    }
 
     static Object list(Call call) {
         Optional<String> topic = call.fields().text("topic");

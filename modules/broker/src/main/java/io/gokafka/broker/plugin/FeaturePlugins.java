@@ -1,0 +1,71 @@
+package io.gokafka.broker.plugin;
+
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.broker.extension.BrokerFeature;
+import io.gokafka.broker.metadata.MetadataPart;
+import io.gokafka.broker.service.FeatureServices;
+import io.gokafka.broker.topic.TopicSetting;
+import java.util.List;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+
+/** Adds the topic settings and the metadata records of the features in plugin folders to this process. */
+final class FeaturePlugins {
+    /** A broker without the feature keeps the records of these types, and goes on. No built-in feature takes these types. */
+    private static final int FIRST_TYPE = 80;
+
+    private static final int LAST_TYPE = 95;
+
+    private FeaturePlugins() {}
+
+    /** May be repeated with the same features. Throws {@link ConfigException} for a feature that cannot be used. */
+    static List<BrokerFeature> install(List<FoundPlugin> features) {
+        features.forEach(FeaturePlugins::addServices);
+        if (!features.isEmpty()) {
+            checkTopicSettings();
+        }
+        return features.stream().<BrokerFeature>map(PluginFeature::new).toList();
+    }
+
+    private static void addServices(FoundPlugin feature) {
+        try {
+            List<MetadataPart> parts = beside(feature, MetadataPart.class);
+            parts.stream()
+                    .flatMap(part -> part.newState().stream())
+                    .flatMap(state -> state.readers().keySet().stream())
+                    .forEach(FeaturePlugins::checkType);
+            FeatureServices.add(MetadataPart.class, parts);
+            FeatureServices.add(TopicSetting.Provider.class, beside(feature, TopicSetting.Provider.class));
+        } catch (ServiceConfigurationError | LinkageError | RuntimeException e) {
+            throw new ConfigException("feature '" + feature.name() + "' of " + feature.location()
+                    + " cannot be loaded: " + Reasons.of(e));
+        }
+    }
+
+    private static <T> List<T> beside(FoundPlugin feature, Class<T> service) {
+        ModuleLayer layer = feature.provider().getClass().getModule().getLayer();
+        return PluginContext.withContextLoader(
+                feature.provider(),
+                () -> ServiceLoader.load(layer, service).stream()
+                        .filter(provider ->
+                                layer.equals(provider.type().getModule().getLayer()))
+                        .map(ServiceLoader.Provider::get)
+                        .toList());
+    }
+
+    private static void checkType(MetadataPart.Kind kind) {
+        if (kind.type() < FIRST_TYPE || kind.type() > LAST_TYPE) {
+            throw new ConfigException("a metadata record has the type " + kind.type() + "; a plugin may use "
+                    + FIRST_TYPE + " to " + LAST_TYPE);
+        }
+    }
+
+    /** Two settings of one name would else fail at the first use of a topic, with an error that hides the reason. */
+    private static void checkTopicSettings() {
+        try {
+            var _ = TopicSetting.all();
+        } catch (LinkageError e) {
+            throw new ConfigException("the topic settings of the features cannot be loaded: " + Reasons.of(e));
+        }
+    }
+}
