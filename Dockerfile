@@ -4,7 +4,7 @@
 FROM eclipse-temurin:25-jdk AS build
 WORKDIR /source
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 ./mvnw -B -q -Dimage.only package
+RUN --mount=type=cache,target=/root/.m2 ./mvnw -B -q -Dimage.only -Dimage.javadoc=false package
 
 FROM debian:trixie-slim AS root
 COPY distribution/src/container /container

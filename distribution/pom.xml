@@ -73,6 +73,8 @@
     <plugins>storage-file storage-rocksdb consensus-jgroups transport-grpc transport-kafka schema-formats objects-file objects-s3</plugins>
     <!-- The platform in the archive's name; "auto" is that of the JDK. -->
     <image.platform>auto</image.platform>
+    <!-- Only the archive for users gets the Javadoc, which no test needs. -->
+    <image.javadoc>${image.complete}</image.javadoc>
   </properties>
 
   <build>
@@ -111,6 +113,19 @@
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>jcommander,re2j,lz4-java,snappy-java</excludeArtifactIds>
               <outputFile>${project.build.directory}/boot.path</outputFile>
+              <pathSeparator>:</pathSeparator>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- What the Javadoc needs beside the boot path. -->
+            <id>javadoc-path</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.jspecify</includeGroupIds>
+              <outputFile>${project.build.directory}/javadoc.path</outputFile>
               <pathSeparator>:</pathSeparator>
             </configuration>
           </execution>
@@ -229,6 +244,7 @@
                 <argument>${image.platform}</argument>
                 <argument>${plugins}</argument>
                 <argument>${image.complete}</argument>
+                <argument>${image.javadoc}</argument>
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>
@@ -280,6 +296,9 @@
           <name>!image.only</name>
         </property>
       </activation>
+      <properties>
+        <image.javadoc>false</image.javadoc>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>io.gokafka</groupId>

@@ -13,9 +13,18 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <gokafka.version>0.1.0-SNAPSHOT</gokafka.version>
+    <!-- The unpacked archive. In a copy of this project, write its absolute path here. -->
+    <gokafka.home>${project.basedir}/../..</gokafka.home>
     <!-- "package" makes the plugin's folder: a broker gets plugin-dirs=.../target/plugins, or the folder in its own plugins/. -->
     <plugin.folder>${project.build.directory}/plugins/sqlite</plugin.folder>
   </properties>
+
+  <repositories>
+    <repository>
+      <id>gokafka</id>
+      <url>file:///${gokafka.home}/sdk/maven</url>
+    </repository>
+  </repositories>
 
   <dependencies>
     <!-- Provided: every plugin sees the broker's. -->

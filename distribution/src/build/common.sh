@@ -3,6 +3,8 @@
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
 scripts=$root/distribution/src/build
 target=$root/distribution/target
+# The modules that plugins and features compile against.
+sdk_modules="api testing/faulty-disk testing/tck support http kernel features/contract"
 
 fail() {
   echo "gokafka: $*" >&2
@@ -39,7 +41,7 @@ boot_jars() {
 # Prints the files of the manual, the examples and the .proto files, relative to the repository's root.
 manual_files() {
   (cd "$root" && find docs examples modules/transport-grpc-proto/src/main/proto \
-    \( -name target -o -name node_modules -o -name __pycache__ -o -name '.?*' -o -path examples/storage-sqlite/build \) \
+    \( -name target -o -name node_modules -o -name __pycache__ -o -name '.?*' \) \
     -prune -o -type f -print | LC_ALL=C sort)
 }
 

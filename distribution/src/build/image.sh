@@ -1,14 +1,16 @@
 #!/bin/sh
 # Makes the image, target/gokafka/. Maven calls this script in the package phase:
-#   image.sh VERSION PLATFORM "PLUGIN..." COMPLETE
+#   image.sh VERSION PLATFORM "PLUGIN..." COMPLETE JAVADOC
 # With COMPLETE=true, the image is compressed, gets the AOT caches and the shells' completions, and is packed as
 # target/gokafka-VERSION-PLATFORM.tar.gz. An image without these works the same, but its programs start more slowly.
+# With JAVADOC=true, the image's sdk/ gets the Javadoc and the sources.
 # The image is always for the platform of the JDK. PLATFORM names the archive; "auto" takes the JDK's.
 # A shell script, as jlink, the class data archives and the plugin folders are plain commands on plain files.
 set -eu
-version=$1 name=$2 plugins=$3 complete=$4
+version=$1 name=$2 plugins=$3 complete=$4 javadoc=$5
 . "$(dirname "$0")/common.sh"
 case $complete in true | false) ;; *) fail "image.complete is '$complete'; allowed are true and false" ;; esac
+case $javadoc in true | false) ;; *) fail "image.javadoc is '$javadoc'; allowed are true and false" ;; esac
 platform=$(jdk_platform)
 [ "$name" != auto ] || name=$platform
 stage=$target/image
@@ -22,6 +24,12 @@ checksums() { tr '\n' '\000' | xargs -0 cksum; }
 is_current() {
   cmp -s "$target/image.inputs.new" "$target/image.inputs" && [ -x "$target/gokafka/bin/gokafka" ] &&
     { ! $complete || [ -s "$target/gokafka/lib/gokafka-server.aot" ]; }
+}
+
+# A build without Javadoc keeps the Javadoc of an earlier build, while the sources are the same.
+sdk_is_current() {
+  cmp -s "$target/sdk.inputs.new" "$target/sdk.inputs" && [ -d "$target/gokafka/sdk" ] &&
+    { ! $javadoc || [ -d "$target/gokafka/sdk/javadoc" ]; }
 }
 
 # One AOT cache for short commands and one for brokers. Each cache is recorded while its program works.
@@ -65,6 +73,9 @@ make_image() {
   } | sort | checksums
 } >"$target/image.inputs.new"
 manual_files | (cd "$root" && checksums) >"$target/manual.inputs.new"
+for module in $sdk_modules; do
+  find "$root/pom.xml" "$root/modules/$module/pom.xml" "$root/modules/$module/src/main" -type f
+done | sort -u | checksums >"$target/sdk.inputs.new"
 rm -rf "$stage"
 mkdir -p "$stage"
 
@@ -78,6 +89,12 @@ elif ! cmp -s "$target/manual.inputs.new" "$target/manual.inputs"; then
 fi
 mv "$target/manual.inputs.new" "$target/manual.inputs"
 mv "$target/image.inputs.new" "$target/image.inputs"
+if ! sdk_is_current; then
+  rm -f "$archive" "$target/sdk.inputs"
+  ! $javadoc || step "writes the Javadoc"
+  sh "$scripts/sdk.sh" "$version" "$target/gokafka" "$javadoc"
+fi
+mv "$target/sdk.inputs.new" "$target/sdk.inputs"
 
 if $complete && [ ! -f "$archive" ]; then
   step "packs $archive"

@@ -79,6 +79,7 @@ check_libc() {
 add_gokafka() {
   mkdir -p "$root/opt/gokafka" "$root/var/lib/gokafka" "$root/tmp" "$root/proc" "$root/sys" "$root/dev"
   cp -R "$image/." "$root/opt/gokafka/"
+  rm -rf "$root/opt/gokafka/sdk"
   cp -R "$here/files/." "$root/"
   touch "$root/etc/hosts" "$root/etc/hostname" "$root/etc/resolv.conf"
   # A container gets a new address at each start. Java would keep an old address for 30 s, and a failed look-up for 10 s.

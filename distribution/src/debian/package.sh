@@ -36,7 +36,7 @@ lay_out_image() {
   put "$home/share/bash-completion/completions/gokafka" usr/share/bash-completion/completions/gokafka
   put "$home/share/zsh/site-functions/_gokafka" usr/share/zsh/vendor-completions/_gokafka
   put "$home/share/fish/vendor_completions.d/gokafka.fish" usr/share/fish/vendor_completions.d/gokafka.fish
-  rm -r "${home:?}"/{share,README.md}
+  rm -r "${home:?}"/{share,sdk,README.md}
 }
 
 add_debian_files() {

@@ -13,7 +13,7 @@ archive=$out/gokafka-$version-$platform.tar.gz
 image=$target/cross/gokafka-$version
 rm -rf "$target/cross"
 sh "$scripts/link.sh" "$version" "$platform" "$(ls "$target/gokafka/plugins")" "$image" "$jmods"
-cp -R "$target/gokafka/share" "$image/"
+cp -R "$target/gokafka/share" "$target/gokafka/sdk" "$image/"
 pack "$image" "$archive"
 rm -rf "$target/cross"
 echo "The archive: $archive"

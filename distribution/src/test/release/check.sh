@@ -44,5 +44,6 @@ jq -e 'any(.components[]; .name == "libc6")' "gokafka-$version-$platform.oci.cdx
 
 "$root/distribution/src/test/smoke.sh" "$release/gokafka-$version-$platform.tar.gz"
 "$here/check-maven.sh" "$release/gokafka-$version-maven.tar.gz" "$image" "$version"
+"$here/check-plugins.sh" "$release/gokafka-$version-$platform.tar.gz"
 "$here/check-package.sh" "gokafka_${version}_$(dpkg --print-architecture).deb"
 step passed
