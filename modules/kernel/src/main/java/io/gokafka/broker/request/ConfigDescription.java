@@ -85,7 +85,8 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
                         Source.TOPIC,
                         DescribeConfig.Type.STRING,
                         false,
-                        "This broker runs without the feature of this setting."));
+                        "This broker runs without the feature of this setting.",
+                        List.of(new Fallback("", Source.DEFAULT))));
             }
         });
         return entries;
