@@ -155,14 +155,27 @@ public final class BrokerStartup {
         Consensus consensus = parts.add("consensus", instances.watch(started));
         plugins.consensuses().warnOfGaps(plugins.consensus().name(), started);
 
-        BrokerCore core = new BrokerCore(
-                config, plugins, admission, otherCopy, storage, consensus, transports, router, topics, security, clock);
+        BrokerBase base = new BrokerBase(
+                config,
+                plugins,
+                directory,
+                admission,
+                consensus,
+                transports,
+                router,
+                topics,
+                security,
+                clock,
+                answers,
+                status,
+                running);
+        BrokerCore core = new BrokerCore(base, storage, otherCopy);
         parts.add("core", core);
         store(directory, identity); // of a new cluster only now: a start that has failed by here founds none
         directory.forgetId();
         announce(directory, identity);
         try {
-            core.start(directory, endpoints, answers, status, instances, running, version);
+            core.start(endpoints, instances, version);
         } finally {
             running.startEnded();
         }
