@@ -122,11 +122,6 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
-      <artifactId>gokafka-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-tck</artifactId>
       <scope>test</scope>
     </dependency>

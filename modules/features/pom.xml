@@ -55,5 +55,26 @@
       <artifactId>gokafka-compression</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The plugins of the brokers that WholeBrokers starts. -->
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-storage-file</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-storage-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-consensus-jgroups</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-transport-grpc</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -16,5 +16,10 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-feature-contract</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-management</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

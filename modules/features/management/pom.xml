@@ -20,5 +20,15 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-console</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-group</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-transaction</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

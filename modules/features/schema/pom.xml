@@ -21,5 +21,10 @@
       <artifactId>gokafka-schema-formats</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-feature-management</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

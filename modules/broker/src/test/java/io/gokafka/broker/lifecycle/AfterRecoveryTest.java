@@ -14,14 +14,11 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
-import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.datadir.LostBrokers;
 import io.gokafka.broker.datadir.RecoveryFile;
 import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
-import io.gokafka.broker.plugin.Plugins;
-import io.gokafka.tck.consensus.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,26 +89,11 @@ final class AfterRecoveryTest {
     }
 
     private String refusedStart() {
-        Map<String, String> settings = Map.of(
-                "data-dir",
-                folder.toString(),
-                "grpc-addr",
-                "127.0.0.1:0",
-                "http-addr",
-                "127.0.0.1:0",
-                "raft-addr",
-                "127.0.0.1:" + FreePorts.next(),
-                "transports",
-                "grpc");
-        ConfigException refusal = assertThrows(
-                ConfigException.class,
-                () -> BrokerStartup.start(
-                                ConfigLoader.load(Optional.empty(), Map.of(), settings),
-                                Plugins.discover(List.of()),
-                                List.of(),
-                                "test")
-                        .close());
-        return String.valueOf(refusal.getMessage());
+        try (WholeBrokers brokers = new WholeBrokers(folder)) {
+            ConfigException refusal =
+                    assertThrows(ConfigException.class, () -> brokers.ready("node1", "data-dir=" + folder));
+            return String.valueOf(refusal.getMessage());
+        }
     }
 
     private LostBrokerWatch watch() {

@@ -9,46 +9,36 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.datadir.IdentityFile;
 import io.gokafka.broker.fake.Logged;
-import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.feature.management.incident.IncidentWatch;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.FreePorts;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.Proxy;
 import java.net.ServerSocket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole brokers in this process, with the plugins of the image. */
 final class BrokerStartupTest {
-    @TempDir
-    private Path folder;
+    private final Path folder;
 
-    private final Plugins plugins = Plugins.discover(List.of());
-    private final List<RunningBroker> brokers = new CopyOnWriteArrayList<>();
+    @AutoClose
+    private final WholeBrokers brokers;
 
-    @AfterEach
-    void close() {
-        brokers.forEach(RunningBroker::close);
+    BrokerStartupTest(@TempDir Path folder) {
+        this.folder = folder;
+        brokers = new WholeBrokers(folder, Plugins.discover(List.of()));
     }
 
     /** As when it was started before without being told to join. */
@@ -154,36 +144,20 @@ final class BrokerStartupTest {
     }
 
     private RunningBroker start(String id, int raft, String... keyAndValue) {
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "id", id,
-                "data-dir", folder.resolve(id).toString(),
-                "raft-addr", "127.0.0.1:" + raft,
-                "grpc-addr", "127.0.0.1:0",
-                "http-addr", "127.0.0.1:0",
-                "transports", "grpc",
-                "founding-wait", "0ms",
-                "shutdown-timeout", "0ms"));
+        Map<String, String> settings = new HashMap<>(Map.of("raft-addr", "127.0.0.1:" + raft));
         for (int i = 0; i < keyAndValue.length; i += 2) {
             settings.put(keyAndValue[i], keyAndValue[i + 1]);
         }
-        RunningBroker broker = BrokerStartup.start(
-                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");
-        brokers.add(broker);
-        return broker;
+        return brokers.start(id, settings);
     }
 
     private static long metric(RunningBroker broker, String name) {
-        URI page = URI.create("http://" + address(broker, BrokerInfo.HTTP) + "/metrics");
-        try (InputStream in = page.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith(name + " "))
-                    .mapToLong(line -> Long.parseLong(line.substring(name.length() + 1)))
-                    .findFirst()
-                    .orElseThrow();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return WholeBrokers.page(broker, "/metrics")
+                .lines()
+                .filter(line -> line.startsWith(name + " "))
+                .mapToLong(line -> Long.parseLong(line.substring(name.length() + 1)))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String address(RunningBroker broker, String endpoint) {

@@ -1,15 +1,17 @@
 package io.gokafka.broker.lifecycle;
 
-import static io.gokafka.broker.lifecycle.KernelBrokers.joining;
+import static io.gokafka.broker.lifecycle.WholeBrokers.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.datadir.ConsensusFile;
 import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,11 +28,11 @@ final class ConsensusChoiceTest {
 
     private final Path folder;
     private final Plugins plugins = Plugins.discover(List.of());
-    private final KernelBrokers brokers;
+    private final WholeBrokers brokers;
 
     ConsensusChoiceTest(@TempDir Path folder) {
         this.folder = folder;
-        brokers = new KernelBrokers(folder, plugins);
+        brokers = new WholeBrokers(folder, plugins).withFeatures(List.of());
     }
 
     @AfterEach
@@ -41,8 +43,8 @@ final class ConsensusChoiceTest {
     @Test
     void aDirectoryKeepsItsConsensusAndToleratesSettingsOfTheOther() {
         brokers.ready("node1", LIBRARY).close();
-        brokers.assertRefused("was written by " + LIBRARY, "node1", "consensus=jgroups");
-        brokers.assertRefused("consensus.jgroups-raft.window", "node1", "consensus.jgroups-raft.windo=8MiB");
+        brokers.assertStartRefused("was written by " + LIBRARY, "node1", "consensus=jgroups");
+        brokers.assertStartRefused("consensus.jgroups-raft.window", "node1", "consensus.jgroups-raft.windo=8MiB");
 
         try (Logged logged = Logged.of(ConsensusPlugins.class)) {
             assertEquals(
@@ -56,7 +58,7 @@ final class ConsensusChoiceTest {
     @Test
     void aNewMemberTakesTheConsensusOfItsClusterUnlessItHasSetAnother() {
         RunningBroker founder = brokers.ready("node1", LIBRARY);
-        brokers.assertRefused("the cluster has " + LIBRARY, "node2", joining(founder), "consensus=jgroups");
+        brokers.assertStartRefused("the cluster has " + LIBRARY, "node2", joining(founder), "consensus=jgroups");
 
         RunningBroker second = brokers.ready("node2", joining(founder));
 
@@ -72,7 +74,7 @@ final class ConsensusChoiceTest {
         brokers.ready("node1").close();
         Files.writeString(file, "gone");
 
-        brokers.assertRefused("node1 has consensus=gone, so install that plugin", "node1");
+        brokers.assertStartRefused("node1 has consensus=gone, so install that plugin", "node1");
     }
 
     @Test
@@ -106,6 +108,8 @@ final class ConsensusChoiceTest {
     }
 
     private String consensusOf(RunningBroker broker) {
-        return brokers.describe(broker).plugins().get(1);
+        return Await.result(brokers.submit(broker, new DescribeBroker()))
+                .plugins()
+                .get(1);
     }
 }

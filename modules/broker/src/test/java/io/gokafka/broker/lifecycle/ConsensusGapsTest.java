@@ -23,7 +23,7 @@ final class ConsensusGapsTest {
 
     @Test
     void brokerNamesTheFeaturesThatItsPluginLacks(@TempDir Path folder) {
-        try (KernelBrokers brokers = new KernelBrokers(folder, Plugins.discover(List.of()));
+        try (WholeBrokers brokers = new WholeBrokers(folder, Plugins.discover(List.of())).withFeatures(List.of());
                 Logged logged = Logged.of(ConsensusGaps.class)) {
             brokers.ready("complete");
             assertEquals(0, logged.count("consensus=jgroups lacks"));

@@ -24,10 +24,8 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.fake.TestBatches;
-import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
-import io.gokafka.tck.consensus.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,18 +52,18 @@ final class ContainerNeedsTest {
 
     private static final Duration WAIT = Duration.ofSeconds(20);
 
-    @TempDir
-    private Path folder;
+    private final Path folder;
 
-    private final Plugins plugins = Plugins.discover(List.of());
-    private final ClientTransport connections = plugins.clientTransport("grpc").open(Settings.defaults());
-    private final List<RunningBroker> brokers = new ArrayList<>();
-    private final Map<String, Integer> raftPorts = new HashMap<>();
+    @AutoClose
+    private final WholeBrokers brokers;
 
-    @AfterEach
-    void close() {
-        connections.close();
-        brokers.forEach(RunningBroker::close);
+    @AutoClose
+    private final ClientTransport connections =
+            Plugins.discover(List.of()).clientTransport("grpc").open(Settings.defaults());
+
+    ContainerNeedsTest(@TempDir Path folder) {
+        this.folder = folder;
+        brokers = new WholeBrokers(folder, Plugins.discover(List.of()));
     }
 
     @Test
@@ -164,23 +162,9 @@ final class ContainerNeedsTest {
     }
 
     private RunningBroker ready(String id, Map<String, String> more) {
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "id", id,
-                "data-dir", folder.resolve(id).toString(),
-                "raft-addr", "127.0.0.1:" + raftPorts.computeIfAbsent(id, _ -> FreePorts.next()),
-                "grpc-addr", "127.0.0.1:0",
-                "kafka-addr", "127.0.0.1:0",
-                "http-addr", "127.0.0.1:0",
-                "offsets-topic-partitions", "1",
-                "transactions-topic-partitions", "1",
-                "founding-wait", "0ms",
-                "shutdown-timeout", "0ms"));
+        Map<String, String> settings = new HashMap<>(Map.of("transports", "grpc,kafka", "kafka-addr", "127.0.0.1:0"));
         settings.putAll(more);
-        RunningBroker broker = BrokerStartup.start(
-                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, BuiltInFeatures.all(), "test");
-        brokers.add(broker);
-        Await.result(broker.ready());
-        return broker;
+        return brokers.ready(id, settings);
     }
 
     private static Map<String, String> joining(RunningBroker member, Map<String, String> more) {

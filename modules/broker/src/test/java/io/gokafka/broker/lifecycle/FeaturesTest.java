@@ -5,19 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.config.ConfigException;
-import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.Acks;
-import io.gokafka.api.request.AlterBalance;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateBackup;
 import io.gokafka.api.request.CreateTopic;
-import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeLinks;
@@ -26,6 +22,7 @@ import io.gokafka.api.request.DescribeQueues;
 import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
@@ -34,15 +31,11 @@ import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.ListSchedules;
-import io.gokafka.api.request.ListSubjects;
 import io.gokafka.api.request.ListTransactions;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Request;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Response;
-import io.gokafka.api.transport.ClientTransport;
-import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.coordinator.CoordinatorErrors;
 import io.gokafka.broker.extension.BrokerFeature;
@@ -64,18 +57,9 @@ import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.plugin.Plugins;
 import io.gokafka.tck.consensus.Await;
-import io.gokafka.tck.consensus.FreePorts;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +67,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,18 +80,11 @@ final class FeaturesTest {
             Optional.of(new InitProducer.Transactional("writer", Duration.ofMinutes(1), Optional.empty())));
     private static final DescribeConfig OF_GROUP = new DescribeConfig(new DescribeConfig.Resource.Group(GROUP));
 
-    @TempDir
-    private Path folder;
+    @AutoClose
+    private final WholeBrokers brokers;
 
-    private final Plugins plugins = Plugins.discover(List.of());
-    private final ClientTransport connections = plugins.clientTransport("grpc").open(Settings.defaults());
-    private final int raftPort = FreePorts.next();
-    private final List<RunningBroker> started = new ArrayList<>();
-
-    @AfterEach
-    void close() {
-        connections.close();
-        started.forEach(RunningBroker::close);
+    FeaturesTest(@TempDir Path folder) {
+        brokers = new WholeBrokers(folder, Plugins.discover(List.of()));
     }
 
     @Test
@@ -121,21 +98,18 @@ final class FeaturesTest {
     }
 
     @Test
-    void theConsoleAndTheMetricsCountLagFromTheStartOfTheLog() {
+    void eachFeatureHasTheStateThatItDeclares() {
         start(BuiltInFeatures.all());
-        assertServesRecords();
-        ask(produce(TestBatches.plain("second")));
-        ask(produce(TestBatches.plain("third")));
-        ask(new DeleteRecords(TOPIC, 0, 2, Duration.ofSeconds(20)));
-        commitOffset(0);
+        List<String> declared = BuiltInFeatures.all().stream()
+                .flatMap(feature -> feature.state().portable().stream())
+                .toList();
+        List<String> all = new ArrayList<>(List.of("acls", "quotas"));
+        all.addAll(declared);
 
-        String offsets = http("/api/v1/groups/" + GROUP + "/offsets").body();
-        assertTrue(offsets.contains("\"end\":3,\"lag\":1"), offsets);
-        String labels = "{consumergroup=\"" + GROUP + "\",topic=\"" + TOPIC + "\"} ";
-        Await.until("a survey has the group", () -> http("/metrics").body().contains(labels));
-        String metrics = http("/metrics").body();
-        assertTrue(metrics.contains("kafka_consumergroup_lag_sum" + labels + "1\n"), metrics);
-        assertTrue(metrics.contains("gokafka_consumergroup_deleted_unread" + labels + "2\n"), metrics);
+        String refusal = brokers.refusal(new ExportState("unknown", "")).message();
+        assertTrue(refusal.contains("there are " + all), refusal);
+        all.forEach(kind -> assertTrue(brokers.ask(new ExportState(kind, "")).data().length > 0, kind));
+        assertEquals(List.of(), brokers.metadata().topics(), "an export creates nothing");
     }
 
     /** With an audit log, each request passes the rule that its feature has brought. */
@@ -157,16 +131,16 @@ final class FeaturesTest {
         Await.until(
                 "the cluster has transactions",
                 () -> tryAsk(new FindTransactionCoordinator("writer")).isPresent());
-        InitProducer.Result id = retry(TRANSACTIONAL);
+        InitProducer.Result id = brokers.retry(TRANSACTIONAL);
         ProducerIdentity producer = new ProducerIdentity(id.producerId(), id.producerEpoch());
-        assertEquals(0, ask(new DescribeStatus()).counts().groups());
+        assertEquals(0, brokers.ask(new DescribeStatus()).counts().groups());
         assertEquals(200, http("/metrics").status());
         assertMissing(new FindCoordinator(GROUP));
         assertMissing(OF_GROUP);
         assertMissing(new JoinTransaction("writer", producer, List.of(), Optional.of(GROUP), false));
         assertEquals(
                 Map.of(),
-                ask(new JoinTransaction("writer", producer, List.of(PARTITION), Optional.empty(), false))
+                brokers.ask(new JoinTransaction("writer", producer, List.of(PARTITION), Optional.empty(), false))
                         .failures());
     }
 
@@ -186,7 +160,7 @@ final class FeaturesTest {
         start(without(BalanceFeature.class));
 
         assertServesRecords();
-        assertEquals(Optional.empty(), ask(new DescribeStatus()).balance());
+        assertEquals(Optional.empty(), brokers.ask(new DescribeStatus()).balance());
         assertMissing(new DescribeBalance(false));
     }
 
@@ -220,7 +194,7 @@ final class FeaturesTest {
         assertTrue(CoordinatorErrors.hasCode(Await.failure(submit(cancellation)), ErrorCode.UNSUPPORTED));
 
         start(BuiltInFeatures.all(), Map.of("schedule-delivery", "false"));
-        assertTrue(retry(new ListSchedules("later", 0, 1)).problem().contains("schedule-delivery=false"));
+        assertTrue(brokers.retry(new ListSchedules("later", 0, 1)).problem().contains("schedule-delivery=false"));
     }
 
     @Test
@@ -235,7 +209,7 @@ final class FeaturesTest {
     void aBrokerWithoutBackupsServesItsStatus() {
         start(without(BackupsFeature.class));
 
-        assertEquals(Optional.empty(), ask(new DescribeStatus()).backups());
+        assertEquals(Optional.empty(), brokers.ask(new DescribeStatus()).backups());
         assertMissing(new CreateBackup(false));
     }
 
@@ -244,7 +218,7 @@ final class FeaturesTest {
         start(without(LinksFeature.class));
 
         assertServesRecords();
-        assertEquals(List.of(), ask(new DescribeStatus()).links());
+        assertEquals(List.of(), brokers.ask(new DescribeStatus()).links());
         assertMissing(new DescribeLinks(Optional.empty()));
     }
 
@@ -255,30 +229,6 @@ final class FeaturesTest {
         assertServesRecords();
         assertEquals(200, http("/metrics").status());
         assertMissing(new DescribeSchema(1));
-    }
-
-    @Test
-    void theSchemaRegistryAnswersWithoutAPortOfItsOwn() {
-        start(BuiltInFeatures.all());
-
-        assertEquals(Optional.empty(), started.getLast().info().endpoint(BrokerInfo.REGISTRY));
-        assertEquals(List.of(), ask(new ListSubjects("", true, "")).subjects());
-    }
-
-    @Test
-    void aNewClusterBalancesItselfAndRemembersAPause() {
-        start(BuiltInFeatures.all());
-        assertEquals(DescribeBalance.Mode.ON, ask(new DescribeBalance(true)).mode());
-        assertEquals(
-                Optional.of(DescribeBalance.Mode.ON),
-                ask(new DescribeStatus()).balance().map(DescribeBalance.Result::mode));
-        assertTrue(http("/metrics").body().contains("gokafka_cluster_balance_on 1"));
-
-        ask(new AlterBalance(true));
-        start(BuiltInFeatures.all());
-
-        assertEquals(
-                DescribeBalance.Mode.PAUSED, ask(new DescribeBalance(false)).mode());
     }
 
     @Test
@@ -309,7 +259,7 @@ final class FeaturesTest {
         Await.until(
                 "the broker says why the topic is not opened",
                 () -> http("/health/ready").body().contains("without the feature that has the topic"));
-        assertEquals(1, retry(produce(TestBatches.plain("second"))).baseOffset());
+        assertEquals(1, brokers.retry(produce(TestBatches.plain("second"))).baseOffset());
 
         start(BuiltInFeatures.all());
         assertEquals(1, committedOffset());
@@ -338,7 +288,7 @@ final class FeaturesTest {
         assertEquals(1, MissingFeature.warnings(metadata.image()).size());
         assertEquals(
                 "of.feature",
-                ask(new DescribeConfig(new DescribeConfig.Resource.Topic(TOPIC)))
+                brokers.ask(new DescribeConfig(new DescribeConfig.Resource.Topic(TOPIC)))
                         .entries()
                         .getLast()
                         .name());
@@ -356,31 +306,18 @@ final class FeaturesTest {
 
     /** Stops the broker that runs, and starts one on the same data. */
     private void start(List<BrokerFeature> features, Map<String, String> more) {
-        started.forEach(RunningBroker::close);
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "data-dir", folder.toString(),
-                "raft-addr", "127.0.0.1:" + raftPort,
-                "grpc-addr", "127.0.0.1:0",
-                "http-addr", "127.0.0.1:0",
-                "transports", "grpc",
-                "offsets-topic-partitions", "1",
-                "transactions-topic-partitions", "1",
-                "founding-wait", "0ms",
-                "shutdown-timeout", "0ms"));
-        settings.putAll(more);
-        started.add(BrokerStartup.start(
-                ConfigLoader.load(Optional.empty(), Map.of(), settings), plugins, features, "test"));
-        Await.result(started.getLast().ready());
+        brokers.running().forEach(RunningBroker::close);
+        brokers.withFeatures(features).ready("node1", more);
     }
 
     private void assertServesRecords() {
-        assertEquals(0, ask(new InitProducer()).producerEpoch());
-        ask(new CreateTopic(TOPIC, 1, 1, Map.of(), false));
+        assertEquals(0, brokers.ask(new InitProducer()).producerEpoch());
+        brokers.ask(new CreateTopic(TOPIC, 1, 1, Map.of(), false));
         RecordBatch batch = TestBatches.plain("first");
-        assertEquals(0, retry(produce(batch)).baseOffset());
+        assertEquals(0, brokers.retry(produce(batch)).baseOffset());
         Fetch fetch = new Fetch(
                 List.of(new Fetch.Partition(TOPIC, 0, 0, 1 << 20)), 1, 1 << 20, Duration.ofSeconds(20), false);
-        try (Fetch.Result fetched = ask(fetch)) {
+        try (Fetch.Result fetched = brokers.ask(fetch)) {
             assertEquals(
                     batch.sizeInBytes(),
                     fetched.partitions().getFirst().records().size());
@@ -392,14 +329,14 @@ final class FeaturesTest {
     }
 
     private void commitOffset(long offset) {
-        retry(new FindCoordinator(GROUP));
+        brokers.retry(new FindCoordinator(GROUP));
         CommitOffsets commit = new CommitOffsets(
                 GROUP, Optional.empty(), Map.of(PARTITION, CommittedOffset.of(offset)), Optional.empty());
-        assertEquals(Map.of(), retry(commit).failures());
+        assertEquals(Map.of(), brokers.retry(commit).failures());
     }
 
     private long committedOffset() {
-        FetchOffsets.Result found = retry(new FetchOffsets(GROUP, Optional.empty(), Optional.empty()));
+        FetchOffsets.Result found = brokers.retry(new FetchOffsets(GROUP, Optional.empty(), Optional.empty()));
         return Objects.requireNonNull(found.offsets().get(PARTITION)).offset();
     }
 
@@ -409,41 +346,15 @@ final class FeaturesTest {
         assertTrue(String.valueOf(refusal.getMessage()).contains("runs without the feature"), refusal.getMessage());
     }
 
-    private <R extends Response> R ask(Request<R> request) {
-        return Await.result(submit(request));
-    }
-
-    /** As clients do while a partition has no leader yet. */
-    private <R extends Response> R retry(Request<R> request) {
-        return Await.value(request + " is answered", () -> tryAsk(request));
-    }
-
     private <R extends Response> Optional<R> tryAsk(Request<R> request) {
         return Await.result(submit(request).handle((answer, _) -> Optional.ofNullable(answer)));
     }
 
     private <R extends Response> CompletableFuture<R> submit(Request<R> request) {
-        return connections.broker(address("grpc")).submit(request, RequestContext.LOCAL);
+        return brokers.submit(brokers.running().getLast(), request);
     }
 
-    private record Page(int status, String body) {}
-
-    private Page http(String path) {
-        URI uri = URI.create("http://" + address(BrokerInfo.HTTP) + path);
-        try {
-            HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-            int status = connection.getResponseCode();
-            try (InputStream body = status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
-                return new Page(status, new String(body.readAllBytes(), StandardCharsets.UTF_8));
-            } finally {
-                connection.disconnect();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private HostPort address(String endpoint) {
-        return started.getLast().info().endpoint(endpoint).orElseThrow();
+    private HttpReply http(String path) {
+        return HttpReply.of(brokers.address(BrokerInfo.HTTP), "GET " + path, "", "Host: localhost");
     }
 }

@@ -1,11 +1,12 @@
 package io.gokafka.broker.lifecycle;
 
-import static io.gokafka.broker.lifecycle.KernelBrokers.joining;
+import static io.gokafka.broker.lifecycle.WholeBrokers.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
@@ -40,11 +41,11 @@ final class StorageChoiceTest {
 
     private final Path folder;
     private final Plugins plugins = Plugins.discover(List.of());
-    private final KernelBrokers brokers;
+    private final WholeBrokers brokers;
 
     StorageChoiceTest(@TempDir Path folder) {
         this.folder = folder;
-        brokers = new KernelBrokers(folder, plugins);
+        brokers = new WholeBrokers(folder, plugins).withFeatures(List.of());
     }
 
     @AfterEach
@@ -56,8 +57,8 @@ final class StorageChoiceTest {
     @CsvSource({"file, rocksdb", "rocksdb, file"})
     void aDirectoryKeepsItsStorageAndToleratesSettingsOfTheOther(String storage, String other) {
         brokers.ready("node1", "storage=" + storage).close();
-        brokers.assertRefused("was written by storage=" + storage, "node1", "storage=" + other);
-        brokers.assertRefused(
+        brokers.assertStartRefused("was written by storage=" + storage, "node1", "storage=" + other);
+        brokers.assertStartRefused(
                 "storage." + other + ".max-open-files", "node1", "storage." + other + ".max-open-file=500");
 
         try (Logged logged = Logged.of(StoragePlugins.class)) {
@@ -138,7 +139,7 @@ final class StorageChoiceTest {
     @Test
     void aFailedFirstStartLeavesNoStorage() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            brokers.assertRefused(
+            brokers.assertStartRefused(
                     "cannot listen", "node1", "storage=rocksdb", "raft-addr=127.0.0.1:" + taken.getLocalPort());
         }
 
@@ -146,7 +147,11 @@ final class StorageChoiceTest {
     }
 
     private void assertStorage(String expected, RunningBroker broker) {
-        assertEquals("storage=" + expected, brokers.describe(broker).plugins().getFirst());
+        assertEquals(
+                "storage=" + expected,
+                Await.result(brokers.submit(broker, new DescribeBroker()))
+                        .plugins()
+                        .getFirst());
         assertEquals(
                 expected.equals("rocksdb"), Files.exists(broker.dataDirectory().resolve("storage/checkpoint.1")));
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TopicDeletionTest {
     @Test
     void noBrokerKnowsATopicOnceItsDeletionIsAnswered(@TempDir Path folder) {
-        try (LinkedBrokers cluster = new LinkedBrokers(folder, 3)) {
+        try (WholeBrokers cluster = new WholeBrokers(folder).startCluster(3)) {
             Metadata describe = new Metadata(List.of("orders"), false, false);
             for (int round = 0; round < 50; round++) {
                 cluster.ask(new CreateTopic("orders", 1, 1, Map.of(), false));
