@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,7 +99,8 @@ final class ConsoleTest {
         for (String query : List.of("limit=17", "limit=200", "limit=3&filter=n%3D7")) {
             List<String> forward = read("mixed", query);
             assertFalse(forward.isEmpty());
-            assertEquals(forward.reversed(), read("mixed", query + "&direction=backward"), query);
+            List<String> backward = read("mixed", query + "&direction=backward");
+            assertEquals(byPartition(forward.reversed()), byPartition(backward), query);
         }
         List<String> all = read("mixed", "limit=200");
         assertEquals(all.subList(all.size() - 5, all.size()), read("mixed", "from=newest&limit=5"));
@@ -112,6 +114,11 @@ final class ConsoleTest {
         assertEquals(
                 List.of("0@9", "0@8"),
                 places(cluster.console().json(before + page.get("began").getAsString(), "")));
+    }
+
+    /** A slow step ends early in some partitions, so only the order within a partition is fixed. */
+    private static Map<Character, List<String>> byPartition(List<String> places) {
+        return places.stream().collect(Collectors.groupingBy(place -> place.charAt(0)));
     }
 
     @Test
