@@ -159,8 +159,9 @@ final class StoreIdentityTest extends TieringFixture {
         Files.createSymbolicLink(folder.resolve("node1"), store);
         start("two", 2, this::url);
         assertEquals("", backUp());
-        Files.delete(folder.resolve("node1"));
-        copy("store", "node1");
+        copy("store", "copied");
+        Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("copied"));
+        Files.move(link, folder.resolve("node1"), StandardCopyOption.ATOMIC_MOVE);
 
         assertTrue(backUp().contains("all brokers must share the store"));
     }
