@@ -6,6 +6,7 @@ import io.gokafka.api.tls.TlsSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -38,6 +39,21 @@ public final class HttpBootstrap {
      *     port), or another web server
      */
     public static Optional<List<HostPort>> addresses(HostPort address, String transport, Optional<Tls> tls) {
+        try {
+            return ask(address, transport, tls);
+        } catch (ConnectException | SocketTimeoutException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * As {@link #addresses}, for a caller that must tell a slow or starting server from another protocol.
+     *
+     * @throws ConnectException when nothing listens
+     * @throws SocketTimeoutException when the port has not answered in time
+     */
+    public static Optional<List<HostPort>> ask(HostPort address, String transport, Optional<Tls> tls)
+            throws ConnectException, SocketTimeoutException {
         var target = address.toSocketAddress();
         if (target.isUnresolved()) {
             return Optional.empty();
@@ -50,6 +66,8 @@ public final class HttpBootstrap {
             }
             socket.getOutputStream().write(request(address, transport));
             return parse(answer(socket));
+        } catch (ConnectException | SocketTimeoutException e) {
+            throw e;
         } catch (IOException e) {
             return Optional.empty();
         }

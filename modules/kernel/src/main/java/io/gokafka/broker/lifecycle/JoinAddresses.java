@@ -8,6 +8,8 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.http.HttpBootstrap;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -109,9 +111,23 @@ final class JoinAddresses {
         if (isOwn(address)) { // the name need not resolve yet
             return new Reply(address, List.of(), Optional.of(own.describe()), "");
         }
-        List<HostPort> targets = direct.contains(address)
-                ? List.of(address)
-                : HttpBootstrap.addresses(address, transport, tls).orElse(List.of(address));
+        List<HostPort> itself = List.of(address);
+        try {
+            return ask(
+                    address,
+                    direct.contains(address)
+                            ? itself
+                            : HttpBootstrap.ask(address, transport, tls).orElse(itself));
+        } catch (ConnectException | SocketTimeoutException _) {
+            // The port may be the HTTP port of a busy or starting broker. A join there would be refused for good.
+            Reply reply = ask(address, itself);
+            return reply.answer().isPresent()
+                    ? reply
+                    : new Reply(address, List.of(), Optional.empty(), reply.problem());
+        }
+    }
+
+    private Reply ask(HostPort address, List<HostPort> targets) throws InterruptedException {
         if (targets.size() != 1) { // only a member knows several brokers, and none of them speaks for it
             return new Reply(address, targets, Optional.empty(), "it names " + targets.size() + " brokers");
         }

@@ -51,6 +51,22 @@ class ClusterEntryTest {
     ClusterEntryTest() throws IOException {}
 
     @Test
+    void aSlowHttpPortIsAskedAgain() throws Exception {
+        AtomicInteger questions = new AtomicInteger();
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            ClusterEntry.Entered entered =
+                    enter(List.of(new HostPort("127.0.0.1", silent.getLocalPort())), () -> false, (_, request) -> {
+                        boolean isJoin = request instanceof JoinCluster;
+                        return questions.addAndGet(isJoin ? 0 : 1) == 1
+                                ? CompletableFuture.failedFuture(
+                                        new RequestException(ErrorCode.UNSUPPORTED, "no gRPC, but HTTP/1"))
+                                : CompletableFuture.completedFuture(isJoin ? JOINED : member);
+                    });
+            assertEquals("living", entered.identity().clusterId());
+        }
+    }
+
+    @Test
     void freeBrokersFoundAClusterWhenNobodyCalls() throws Exception {
         ClusterEntry.Entered entered =
                 enter(List.of(OWN_ADDRESS, second), () -> false, (_, _) -> CompletableFuture.completedFuture(free));
