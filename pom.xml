@@ -119,7 +119,7 @@
     <maven.compiler.release>${jdk.release}</maven.compiler.release>
 
     <!-- Tests with these JUnit tags are left to the profiles of the same names. docs/development/testing.md describes the tiers. -->
-    <excludedGroups>ci,long</excludedGroups>
+    <excludedGroups>slow,ci,long</excludedGroups>
     <!-- The output of a class goes to target/*-reports/CLASS-output.txt. mvnw prints the output of a failed test. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
@@ -700,6 +700,19 @@
       <modules>
         <module>verification/kafka-tests</module>
       </modules>
+    </profile>
+
+    <!-- -Pslow: also the tests with the tag "slow". A CI service runs those tests by itself. -->
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>env.CI</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>ci,long</excludedGroups>
+      </properties>
     </profile>
 
     <!-- -Pci: only the tests with the tag "ci". -->

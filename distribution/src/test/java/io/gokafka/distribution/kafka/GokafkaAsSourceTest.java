@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The plugin {@code kafka} reads a gokafka broker in this JVM. */
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 final class GokafkaAsSourceTest extends SourceContract {
     private static Broker broker;
     private static FilledByClients cluster;

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ class ProduceAndConsumeTest {
     }
 
     @Test
+    @Tag("slow")
     void manyLinesOfAFileKeepTheirOrder(@TempDir Path folder) throws Exception {
         Random random = new Random(7);
         StringBuilder lines = new StringBuilder();

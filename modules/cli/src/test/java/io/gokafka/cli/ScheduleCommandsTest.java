@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScheduleCommandsTest {
@@ -162,6 +163,7 @@ class ScheduleCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void selectionFailsWhileAnOpenTransactionHidesRecords() {
         holds(List.of(new Schedule("a".getBytes(UTF_8), DUE, 0, 0, 1)));
         cluster.answering(CancelSchedule.class, _ -> new CancelSchedule.Result(Outcome.CANCELLED));

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TopicAdminCommandsTest {
@@ -267,6 +268,7 @@ class TopicAdminCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void partitionsWithoutALeaderGoOnOnceLossIsAccepted() {
         Metadata.Partition leaderless =
                 new Metadata.Partition(1, Optional.empty(), 4, List.of(NODE1, NODE2), List.of(NODE2));
@@ -291,6 +293,7 @@ class TopicAdminCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void acceptingALossIsNotAdvisedWhenNoReplicaRuns() {
         cluster.withDeadBroker(NODE2)
                 .withTopic(topic(new Metadata.Partition(0, Optional.empty(), 4, List.of(NODE2), List.of())));
@@ -361,6 +364,7 @@ class TopicAdminCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void clusterThatIsDownIsToldWithItsOwnExitCode() {
         cluster.down();
         List<List<String>> commands = List.of(

@@ -19,10 +19,12 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples in the Javadoc of the public types are there, and compile. */
+@Tag("slow")
 class ExamplesTest {
     private static final Path SOURCES = Path.of("src/main/java/io/gokafka/client");
     private static final Pattern SNIPPET =

@@ -13,12 +13,14 @@ import io.gokafka.api.record.RecordCodecs;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a stranger sends, it is read or refused; memory is taken for what there is, not for what it says. */
+@Tag("slow")
 class HostilePayloadsTest {
     private static final int MAX = 4 << 20;
     private static final int ROUNDS = 5_000;

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The fuzzer finds each kind of fault in a small parser: a count of four bytes, and so many bytes. */
+@Tag("slow")
 class FuzzerTest {
     @TempDir
     Path folder;

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Of a process that is killed alone, the page cache stays. What the next process finds there, it acts on: so a power loss after
  * that must not take it.
  */
+@Tag("slow")
 class RestartTest {
     private static final LogId LOG = new LogId("topic-0");
     private static final int MORE_STEPS_THAN_A_CHANGE_TAKES = 60;

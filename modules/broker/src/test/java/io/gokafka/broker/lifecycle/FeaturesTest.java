@@ -68,10 +68,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole brokers in this process, with all features or without some. */
+@Tag("slow")
 final class FeaturesTest {
     private static final String TOPIC = "orders";
     private static final String GROUP = "readers";

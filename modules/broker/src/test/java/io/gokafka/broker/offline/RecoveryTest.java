@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recovery of real data directories; {@link LostCluster} describes their cluster. The simulation runs the recovered brokers. */
+@Tag("slow")
 final class RecoveryTest {
     private static final BrokerId A = new BrokerId("a");
     private static final BrokerId B = new BrokerId("b");

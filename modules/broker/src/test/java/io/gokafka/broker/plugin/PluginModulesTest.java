@@ -28,11 +28,13 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Plugins that are modules, in a process whose boot layer holds gokafka's modules, as the image has it. */
+@Tag("slow")
 class PluginModulesTest {
     private static final String PROBE = """
         package probe;

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract has a rule for each ability. The rule accepts a plugin that lacks the ability, and rejects a plugin that only claims it. */
+@Tag("slow")
 class AbilitiesTest {
     @TempDir
     private Path root;

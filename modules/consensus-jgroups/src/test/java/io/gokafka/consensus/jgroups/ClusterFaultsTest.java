@@ -32,10 +32,12 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults that need real sockets, or more brokers than the contract has. */
+@Tag("slow")
 class ClusterFaultsTest {
     @TempDir
     Path root;

@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("slow")
 class HttpServerTest {
     private final TestStatus status = new TestStatus();
     private HttpServer server = TestStatus.serve(TestStatus.ANY_PORT, status, Security.OFF);

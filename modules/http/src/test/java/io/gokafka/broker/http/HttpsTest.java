@@ -47,12 +47,14 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP port with {@code security=required}. The header {@code Authorization} begins with the user's name. */
 @Timeout(60)
+@Tag("slow")
 class HttpsTest {
     private static final List<KeyManager> KEYS = new ArrayList<>();
 

@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions in one partition; the coordinator's answers are the test's. */
@@ -372,6 +373,7 @@ final class TransactionTest {
     }
 
     @Test
+    @Tag("slow")
     void aPartitionThatHasTooManyAbortedTransactionsTakesNoOtherUntilTheirRecordsAreDeleted() throws IOException {
         long end = 2L * TransactionTable.MOST_ABORTED;
         world.group().install(new Snapshot(10, 1, end, List.of(), full()));

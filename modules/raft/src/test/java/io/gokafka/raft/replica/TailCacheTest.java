@@ -9,6 +9,7 @@ import io.gokafka.raft.message.RaftMessage;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader whose follower C does not answer, on a broker whose caches may take 100 kB. */
@@ -40,6 +41,7 @@ final class TailCacheTest {
     }
 
     @Test
+    @Tag("slow")
     void aLeaderThatEndsGivesItsPartBack() {
         lead();
         for (int i = 0; i < 6; i++) {

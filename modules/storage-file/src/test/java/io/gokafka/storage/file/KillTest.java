@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** A process that writes is killed, again and again. */
 @Tag("repeated")
+@Tag("slow")
 class KillTest extends KillContract {
     @Override
     protected StorageProvider provider() {

@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class ResourcesTest {
     }
 
     @Test
+    @Tag("slow")
     void thousandLogsKeepFewFilesOpen() throws Exception {
         int limit = 64;
         int threads = 16;

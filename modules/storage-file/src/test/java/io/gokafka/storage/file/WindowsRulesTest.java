@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * <p>The model lets a deleted open file lose its name at once, as NTFS on Windows 11 does. FAT and network shares keep
  * that name until the file is closed.
  */
+@Tag("slow")
 class WindowsRulesTest extends FileStorageTest {
     @Override
     protected Path mount(Path directory) {

@@ -23,11 +23,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Consume streams whose clients stop reading, on batches that are small where they are stored and unfold to ten megabytes. */
 @Timeout(120)
+@Tag("slow")
 final class SlowReadersTest {
     private static final int LENGTH = 8; // where it is in a batch
     private static final int ATTRIBUTES = 21;

@@ -30,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,6 +63,7 @@ final class UnfinishedMessagesTest {
     }
 
     @Test
+    @Tag("slow")
     void clientThatFinishesNoCallIsNotReadAndThenLosesCalls() throws Exception {
         RawHttp2 greedy = connect();
         AtomicInteger sent = new AtomicInteger();

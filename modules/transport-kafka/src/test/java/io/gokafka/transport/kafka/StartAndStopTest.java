@@ -21,6 +21,7 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a client meets on the wire while its broker starts or stops. franz-go fails its records at an orderly close before the first answer. */
@@ -71,6 +72,7 @@ final class StartAndStopTest {
     }
 
     @Test
+    @Tag("slow")
     void longStartEndsInAReset() {
         try (KafkaWorld world = world(false);
                 RawClient client = world.connect()) {

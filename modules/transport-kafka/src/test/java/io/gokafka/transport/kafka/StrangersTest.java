@@ -17,6 +17,7 @@ import java.util.Random;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,6 +63,7 @@ class StrangersTest {
     }
 
     @Test
+    @Tag("slow")
     void everyApiStandsWhatRandomBytesAndCutAndFlippedRequestsDo() {
         Random random = new Random(SEED);
         for (Api<?> api : apis()) {

@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The checker passes whatever keeps the promises, and finds each promise that was broken. */
+@Tag("slow")
 class RandomRunsTest {
     private static final int SEEDS = 250;
     private static final List<Run> RUNS = IntStream.range(0, SEEDS)

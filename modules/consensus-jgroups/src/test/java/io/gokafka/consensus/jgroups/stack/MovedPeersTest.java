@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Brokers that are known by name, and name servers that learn late where they are. */
 @Timeout(60)
+@Tag("slow")
 class MovedPeersTest {
     private static final BrokerId A = new BrokerId("a");
     private static final BrokerId B = new BrokerId("b");

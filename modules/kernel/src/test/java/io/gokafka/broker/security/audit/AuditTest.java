@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class AuditTest {
     private static final AuditEvent EVENT = new AuditEvent(
             true, "a\" outcome=x\n", "::1", "", "Fetch", Optional.of(Right.topic(Operation.READ, "t")), "");

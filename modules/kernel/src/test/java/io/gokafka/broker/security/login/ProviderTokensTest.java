@@ -33,11 +33,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tokens and key sets in the shapes of real providers. The JSON here has apostrophes for quotes. */
+@Tag("slow")
 class ProviderTokensTest {
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(1000));
     private static final KeyPair RSA = pair("RSA");

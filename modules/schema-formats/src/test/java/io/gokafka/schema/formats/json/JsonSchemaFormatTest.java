@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -194,6 +195,7 @@ final class JsonSchemaFormatTest extends SchemaFormatContract {
     }
 
     @Test
+    @Tag("slow")
     void recordWhosePatternCannotBeJudgedIsWrittenAndShown() {
         String text = json("'" + "x".repeat(4_999) + "'");
         for (String regex :
@@ -248,6 +250,7 @@ final class JsonSchemaFormatTest extends SchemaFormatContract {
     }
 
     @Test
+    @Tag("slow")
     void schemaThatMultipliesTheWorkIsStopped() {
         String definitions = IntStream.range(0, 60)
                 .mapToObj(i -> "'d%d':{'anyOf':[{'$ref':'#/$defs/d%d'},{'$ref':'#/$defs/d%2$d'}]}".formatted(i, i + 1))

@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deleted records leave the disk, however few they are. */
+@Tag("slow")
 class ErasureTest {
     private static final Duration LIMIT = RocksSettings.of(Settings.defaults()).eraseWithin();
 

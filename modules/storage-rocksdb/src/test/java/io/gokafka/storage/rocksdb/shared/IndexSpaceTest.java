@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The space of the index, and the sizes of logs, after deletions. */
+@Tag("slow")
 final class IndexSpaceTest {
     private static final int ENTRIES = 12_000;
 

@@ -33,10 +33,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage costs the logs that it touches, and no others. */
+@Tag("slow")
 class SharedDamageTest {
     /** From the start of a frame with one batch to the record's value. */
     private static final int BEFORE_VALUE = Run.OVERHEAD + RecordBatch.HEADER_SIZE + 8;

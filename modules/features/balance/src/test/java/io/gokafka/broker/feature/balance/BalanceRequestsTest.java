@@ -9,10 +9,12 @@ import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.broker.lifecycle.WholeBrokers;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Balance as an operator sees it, on a whole broker. */
+@Tag("slow")
 final class BalanceRequestsTest {
     @Test
     void aNewClusterBalancesItselfAndRemembersAPause(@TempDir Path folder) {

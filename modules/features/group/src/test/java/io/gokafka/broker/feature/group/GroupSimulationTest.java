@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * is over.
  */
 @Tag("repeated")
+@Tag("slow")
 final class GroupSimulationTest {
     private static final int STEPS = 400;
     private static final int MAX_MEMBERS = 7;

@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The coordinators of groups and of transactions together, on a whole broker. */
+@Tag("slow")
 final class OffsetsInTransactionsTest {
     private static final String ID = "payments";
     private static final TopicPartition INPUT = new TopicPartition("t", 1);

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A link keeps the limits of prefixes. */
+@Tag("slow")
 final class LinkLimitsTest {
     private static final String ORDERS = "shop.orders";
 

@@ -58,10 +58,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links as an operator uses them, on whole brokers. */
+@Tag("slow")
 final class LinkRequestsTest {
     private static final String LINK = "old";
     private static final String TOPIC = "orders";

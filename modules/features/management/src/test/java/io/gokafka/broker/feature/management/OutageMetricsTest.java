@@ -8,10 +8,12 @@ import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the metrics and the users' figures say while a broker is down. */
+@Tag("slow")
 class OutageMetricsTest {
     @Test
     void theUsualAlertsFireAndEachPartitionIsReportedOnce(@TempDir Path folder) {

@@ -30,10 +30,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limits of prefixes with several brokers and automatic creation. */
+@Tag("slow")
 final class PrefixClusterTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String ORDERS = "shop.orders";

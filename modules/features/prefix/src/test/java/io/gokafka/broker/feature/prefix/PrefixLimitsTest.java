@@ -51,10 +51,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limits of prefixes on one broker. Each test has its own broker. */
+@Tag("slow")
 final class PrefixLimitsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final long DAY = Duration.ofDays(1).toMillis();

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The records, settings and users that a schedule topic refuses. */
+@Tag("slow")
 final class ScheduleRefusalsTest extends ScheduleFixture {
     @Test
     void aWrongRecordIsRefusedWithItsCause() {

@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The REST API of whole brokers in this process. */
+@Tag("slow")
 final class RegistryRestTest {
     private static final String VERSIONS = "/subjects/a%2Fb/versions";
 

@@ -35,9 +35,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Java client's queues, the metrics and the console's API. */
+@Tag("slow")
 final class QueueClientTest extends QueueBrokerFixture {
     @Test
     void threadsOfOneWorkerProcessEveryRecordAndRetryWhatFails() throws InterruptedException {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +35,7 @@ final class SharePartitionModelTest {
     private static final List<String> MEMBERS = List.of("a", "b", "c");
 
     @Test
+    @Tag("slow")
     void everyRecordEndsOnceAndNoneIsHeldTwice() {
         for (long seed = 0; seed < 300; seed++) {
             try {

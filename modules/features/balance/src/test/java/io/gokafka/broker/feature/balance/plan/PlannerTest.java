@@ -206,6 +206,7 @@ final class PlannerTest {
 
     /** Uneven racks, tight disks of different sizes, pins, and brokers that are away or lost. Only a part of each plan is carried out. */
     @Test
+    @Tag("slow")
     void whateverTheClusterIsLikePlansObeyTheRulesAndComeToRest() {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Random random = new Random(seed);

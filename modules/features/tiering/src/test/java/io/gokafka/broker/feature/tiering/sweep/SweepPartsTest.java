@@ -83,6 +83,7 @@ final class SweepPartsTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongDeletionListsOnceForEachBatchAndSparesLaterTerms() throws InterruptedException {
         InventedStore store = new InventedStore(1, Deletions.BATCH + 20);
         StoredLog stored = stored(store);
