@@ -30,15 +30,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ClusterJoinTest {
+final class ClusterJoinTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final BrokerId SELF = new BrokerId("node1");
     private static final Map<String, HostPort> ENDPOINTS = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 19_092));
 
     private static final JoinCluster.Result ANSWER =
             new JoinCluster.Result("cluster", List.of(new BrokerInfo(SELF, 1, ENDPOINTS, true)), List.of(SELF), 1);
+
+    private final ServerSocket port = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+
+    ClusterJoinTest() throws IOException {
+        Thread.startVirtualThread(this::hangUpOnAll);
+    }
 
     private static Identity enter(List<HostPort> joinAddresses, Members members, Duration patience)
             throws InterruptedException {
@@ -71,7 +78,7 @@ class ClusterJoinTest {
     /** Its disk was lost, and it was taken out of the cluster: it is asked whether it is new, and is not. */
     @Test
     void founderThatJoinsItsOwnClusterDoesNotBeginItAnew() throws Exception {
-        Identity joined = enter(List.of(nobody()), new Members(), PATIENCE);
+        Identity joined = enter(List.of(member()), new Members(), PATIENCE);
 
         assertEquals(List.of(SELF), joined.metadataVoters());
         assertTrue(joined.begun());
@@ -81,7 +88,7 @@ class ClusterJoinTest {
     @Test
     void clusterThatIsNotThereInTimeIsNoMistakeOfTheConfiguration() throws Exception {
         Members down = new Members(ErrorCode.UNAVAILABLE);
-        HostPort address = nobody();
+        HostPort address = member();
 
         RequestException late =
                 assertThrows(RequestException.class, () -> enter(List.of(address), down, Duration.ZERO));
@@ -94,21 +101,35 @@ class ClusterJoinTest {
     void joinThatFailedWithTheLeaderOfTheMetadataIsTriedAgain() throws Exception {
         Members members = new Members(ErrorCode.INTERNAL, ErrorCode.NO_LEADER);
 
-        assertEquals("cluster", enter(List.of(nobody()), members, PATIENCE).clusterId());
+        assertEquals("cluster", enter(List.of(member()), members, PATIENCE).clusterId());
     }
 
     @Test
     void brokerThatIsRefusedDoesNotTryAgain() throws Exception {
         Members members = new Members(ErrorCode.BROKER_ID_TAKEN);
-        HostPort address = nobody();
+        HostPort address = member();
 
         assertThrows(ConfigException.class, () -> enter(List.of(address), members, PATIENCE));
     }
 
-    private static HostPort nobody() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new HostPort("127.0.0.1", socket.getLocalPort());
+    /** A port that listens, and speaks no HTTP. */
+    private HostPort member() {
+        return new HostPort("127.0.0.1", port.getLocalPort());
+    }
+
+    private void hangUpOnAll() {
+        try {
+            while (true) {
+                port.accept().close();
+            }
+        } catch (IOException _) {
+            // The test has ended.
         }
+    }
+
+    @AfterEach
+    void closePort() throws IOException {
+        port.close();
     }
 
     /** Members of an older version that fail in some ways, one after the other, before they take the broker in. */
