@@ -58,6 +58,7 @@ final class ApplyIT {
                     cluster.attempt("apply", file(SHOP.replace("attempts: 8", "attempts: 800")))
                             .err());
             assertEquals(1, cluster.attempt("apply", file(SHOP), "--check").exit());
+            aMisspelledSettingIsAMistakeInItsLine(cluster, "--force");
             assertEquals("{}\n", cluster.run("export", "--only", "topics,queues,quotas"));
 
             cluster.run("brokers", "alter", "--config", "cluster.name=shop", "--config", "delete.topic.enable=false");
@@ -116,6 +117,13 @@ final class ApplyIT {
         }
     }
 
+    private void aMisspelledSettingIsAMistakeInItsLine(TestCluster cluster, String flag) throws Exception {
+        Image.Result refused =
+                cluster.attempt("apply", file("topics:\n  new:\n  orders:\n    config: {retension.ms: 1d}"), flag);
+        assertEquals(2, refused.exit());
+        assertHas("line 4: topic setting 'retension.ms' is not supported", refused.err());
+    }
+
     private void anotherClusterIsRefused(TestCluster cluster) throws Exception {
         Image.Result refused = cluster.attempt("apply", file("{cluster: staging, topics: {new: }}"), "--force");
         assertEquals(2, refused.exit());
@@ -172,6 +180,7 @@ final class ApplyIT {
             assertHas(line + " (unchecked)", plan);
         }
         assertHas("nothing was changed", cluster.attempt("apply", next).err());
+        aMisspelledSettingIsAMistakeInItsLine(cluster, "--dry-run");
         assertEquals(
                 1,
                 cluster.attempt("apply", file("topics: {no: }"), "--detailed-exit-code")

@@ -17,13 +17,18 @@ public record Manifest(
         List<User> users,
         List<Quota> quotas,
         List<Limits> limits) {
-    /** A topic with its own settings. */
+    /**
+     * A topic with its own settings.
+     *
+     * @param unknown the lines of the settings that this program does not know: a plugin's settings, or misspelled names
+     */
     public record Topic(
             Place place,
             String name,
             Optional<Integer> partitions,
             Optional<Integer> replicationFactor,
-            Map<String, String> settings) {}
+            Map<String, String> settings,
+            Map<String, Place> unknown) {}
 
     /** A share group with the topics of its jobs, and its own settings in the brokers' form. */
     public record Queue(Place place, String name, List<String> topics, Map<String, String> settings) {}

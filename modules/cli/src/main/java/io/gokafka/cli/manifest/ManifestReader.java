@@ -66,19 +66,24 @@ public final class ManifestReader {
     private static Manifest.Topic topic(Yaml.Entry entry) {
         Yaml topic = entry.value().only(List.of("partitions", "replication-factor", "config"));
         Map<String, String> settings = new TreeMap<>();
+        Map<String, Place> unknown = new TreeMap<>();
         for (Yaml.Entry setting : topic.section("config").entries()) {
             String value = setting.value() instanceof Yaml.Sequence list
                     ? list.values().stream().map(Yaml::text).collect(Collectors.joining(","))
                     : setting.value().text();
             setting.place().check(() -> SettingValues.checkForTopic(setting.key(), value));
             settings.put(setting.key(), value);
+            if (!TopicSetting.isKnown(setting.key())) {
+                unknown.put(setting.key(), setting.place());
+            }
         }
         return new Manifest.Topic(
                 entry.place(),
                 topicName(entry.place(), entry.key()),
                 topic.find("partitions").map(count -> count.number(1, TopicKeys.MAX_PARTITIONS)),
                 topic.find("replication-factor").map(count -> count.number(1, Short.MAX_VALUE)),
-                settings);
+                settings,
+                unknown);
     }
 
     private static String topicName(Place place, String name) {

@@ -118,7 +118,8 @@ public final class ExportCommand implements Command {
                         topic.name(),
                         Optional.of(topic.partitions().size()),
                         Optional.of(topic.replicationFactor()).filter(factor -> factor <= brokers),
-                        withoutOwner(live.settingsOf(topic, doubt -> err.println("warning: " + doubt)))));
+                        withoutOwner(live.settingsOf(topic, doubt -> err.println("warning: " + doubt))),
+                        Map.of()));
     }
 
     /** The user who applies the file becomes the owner of a schedule topic. */

@@ -15,6 +15,8 @@ import java.util.function.Supplier;
  * @param objections why the change needs {@code --force}
  */
 record Step(Place place, List<String> lines, List<String> objections, List<DeletionRisk> risks, Runnable action) {
+    private static final String UNCHECKED = " (unchecked)";
+
     Step(Place place, List<String> lines, Runnable action) {
         this(place, lines, List.of(), List.of(), action);
     }
@@ -24,11 +26,15 @@ record Step(Place place, List<String> lines, List<String> objections, List<Delet
         return new Step(
                 place,
                 lines.stream()
-                        .map(line -> line.startsWith(" ") ? line : line + " (unchecked)")
+                        .map(line -> line.startsWith(" ") ? line : line + UNCHECKED)
                         .toList(),
                 objections,
                 risks,
                 action);
+    }
+
+    boolean isUnchecked() {
+        return lines.getFirst().endsWith(UNCHECKED);
     }
 
     /** Asks the cluster about a line of the file, before the first change. A failure names that line. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Plans the topics of a file. No step deletes a topic. */
@@ -33,16 +34,19 @@ record TopicPlanner(PlanContext context) {
 
     List<Step> plan(List<Manifest.Topic> topics) {
         return ClusterAccess.each(
-                        topics,
-                        wanted -> Step.checked(wanted.place(), () -> {
-                            Metadata.Topic now = context.live().topics().get(wanted.name());
-                            return now == null
-                                    ? Optional.of(context.validated(cluster -> create(cluster, wanted)))
-                                    : alter(wanted, now);
-                        }))
+                        topics, wanted -> new UnknownSettings(context.live(), wanted).check(() -> plan(wanted)))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private Optional<Step> plan(Manifest.Topic wanted) {
+        Metadata.Topic now = context.live().topics().get(wanted.name());
+        return Step.checked(
+                wanted.place(),
+                () -> now == null
+                        ? Optional.of(context.validated(cluster -> create(cluster, wanted)))
+                        : alter(wanted, now));
     }
 
     private Step create(ClusterAccess cluster, Manifest.Topic wanted) {
@@ -71,7 +75,16 @@ record TopicPlanner(PlanContext context) {
 
     private Optional<Step> alter(Manifest.Topic wanted, Metadata.Topic now) {
         checkLayout(wanted, now);
-        List<Change> changes = changes(wanted, context.live().settingsOf(now, context.remarks()::cannotCheck));
+        Map<String, String> own = new TreeMap<>(context.live().settingsOf(now, context.remarks()::cannotCheck));
+        // The brokers describe 1KiB as 1024, and this program cannot convert a plugin's value. The metadata has the
+        // value as it was set.
+        for (String name : wanted.unknown().keySet()) {
+            String set = now.configs().get(name);
+            if (set != null && set.equals(wanted.settings().get(name))) {
+                own.put(name, set.strip());
+            }
+        }
+        List<Change> changes = changes(wanted, own);
         Optional<Integer> more =
                 wanted.partitions().filter(count -> count > now.partitions().size());
         if (changes.isEmpty() && more.isEmpty()) {

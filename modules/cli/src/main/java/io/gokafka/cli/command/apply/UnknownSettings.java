@@ -1,0 +1,68 @@
+package io.gokafka.cli.command.apply;
+
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.topic.TopicSetting;
+import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.manifest.Manifest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Tells a plugin's topic settings from misspelled names, which only the brokers can do. A misspelled name is a mistake in its line of the file. */
+record UnknownSettings(LiveState live, Manifest.Topic topic) {
+    /** Runs the planning of the topic. Throws {@link CliException} for a setting that the brokers do not know either. */
+    Optional<Step> check(Supplier<Optional<Step>> planning) {
+        Optional<Step> step;
+        try {
+            step = planning.get();
+        } catch (CliException e) {
+            if (e.getCause() instanceof RequestException refusal && refusal.code() == ErrorCode.INVALID_CONFIG) {
+                blameLine(String.valueOf(refusal.getMessage()));
+            }
+            throw e;
+        }
+        if (!topic.unknown().isEmpty() && step.filter(Step::isUnchecked).isPresent()) {
+            describedNames().ifPresent(this::refuseOthers);
+        }
+        return step;
+    }
+
+    private void blameLine(String refusal) {
+        topic.unknown().forEach((name, place) -> {
+            if (refusal.contains("setting '" + name + "'")) {
+                throw place.mistake(refusal);
+            }
+        });
+    }
+
+    private void refuseOthers(List<String> known) {
+        topic.unknown().forEach((name, place) -> {
+            if (!known.contains(name)) {
+                var _ = place.parsed(() -> TopicSetting.named(name));
+            }
+        });
+    }
+
+    /** The description of any topic names all settings. Empty when there is no topic, or the user may not see its settings. */
+    private Optional<List<String>> describedNames() {
+        if (live.topics().isEmpty()) {
+            return Optional.empty();
+        }
+        String sample = live.topics().containsKey(topic.name())
+                ? topic.name()
+                : live.topics().firstKey();
+        try {
+            return Optional.of(
+                    live.client().ask(new DescribeConfig(new DescribeConfig.Resource.Topic(sample))).entries().stream()
+                            .map(DescribeConfig.Entry::name)
+                            .toList());
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.TOPIC_DENIED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}
