@@ -16,7 +16,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A feature of a plugin folder. Each call has the plugin's context class loader, and names the plugin when the kernel's contract has changed. */
+/** A feature of a plugin folder. Each call has the plugin's context class loader, and names the plugin in a failure. */
 final class PluginFeature implements BrokerFeature {
     private static final System.Logger LOG = System.getLogger(Plugins.class.getName());
 
@@ -72,6 +72,12 @@ final class PluginFeature implements BrokerFeature {
         } catch (LinkageError e) {
             throw new ConfigException("feature '" + name() + "' of " + plugin.location() + " cannot run: "
                     + Reasons.of(e) + "; build the feature for this version of gokafka, or remove the folder");
+        } catch (ConfigException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "feature " + name() + " has failed", e);
+            throw new ConfigException("feature '" + name() + "' of " + plugin.location() + " has failed: "
+                    + Reasons.of(e) + "; tell the feature's author, or remove the folder");
         }
     }
 

@@ -81,12 +81,18 @@ final class PluginFolder implements PluginSource {
         }
     }
 
-    /** For a search that goes on without this broken folder. */
-    synchronized void warnOnce() {
+    /** For a search that goes on without this folder. */
+    synchronized void warnOnce(String warning) {
         if (!hasWarned) {
             hasWarned = true;
-            System.getLogger(Plugins.class.getName()).log(System.Logger.Level.WARNING, "{0}", problem);
+            System.getLogger(Plugins.class.getName()).log(System.Logger.Level.WARNING, "{0}", warning);
         }
+    }
+
+    /** Such a folder is not broken: it may hold only libraries. */
+    void warnOfNoProvider(String what) {
+        warnOnce("no jar in " + folder + " declares a " + what
+                + ": name the provider in module-info.java or in META-INF/services");
     }
 
     private ModuleLayer layer() {

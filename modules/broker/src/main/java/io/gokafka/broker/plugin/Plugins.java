@@ -200,10 +200,19 @@ public final class Plugins implements PluginLookup {
     /** The installed schema formats. The folders are opened at the result's first use. */
     @Override
     public SchemaFormats schemaFormats() {
-        return SchemaFormats.of(() -> Stream.concat(
-                        builtIn.plugins(PluginKind.SCHEMA_FORMAT).stream(), inFolders(PluginKind.SCHEMA_FORMAT))
-                .map(plugin -> (SchemaFormat) plugin.provider())
-                .toList());
+        return SchemaFormats.of(
+                () -> formats().map(plugin -> (SchemaFormat) plugin.provider()).toList());
+    }
+
+    /** As in each lookup, the folders that are named for the kind come first. So a copy such as {@code old-formats} does no harm. */
+    private Stream<FoundPlugin> formats() {
+        PluginKind kind = PluginKind.SCHEMA_FORMAT;
+        List<FoundPlugin> first = Stream.concat(builtIn.plugins(kind).stream(), inNamedFolders(kind))
+                .toList();
+        return Stream.concat(
+                first.stream(),
+                inOtherFolders(kind)
+                        .filter(other -> named(first.stream(), other.name()).isEmpty()));
     }
 
     /**
@@ -226,17 +235,32 @@ public final class Plugins implements PluginLookup {
 
     /** All plugins of a kind. A broken folder is an error only if its name says that the folder has this kind. */
     private Stream<FoundPlugin> inFolders(PluginKind kind) {
+        return Stream.concat(inNamedFolders(kind), inOtherFolders(kind));
+    }
+
+    private Stream<FoundPlugin> inNamedFolders(PluginKind kind) {
+        return folders.stream().filter(folder -> folder.isNamedFor(kind)).flatMap(folder -> expected(folder, kind));
+    }
+
+    private Stream<FoundPlugin> inOtherFolders(PluginKind kind) {
         return folders.stream()
-                .filter(folder -> folder.isNamedFor(kind) || !folder.isShipped())
-                .flatMap(
-                        folder -> folder.isNamedFor(kind) ? folder.plugins(kind).stream() : unlessBroken(folder, kind));
+                .filter(folder -> !folder.isNamedFor(kind) && !folder.isShipped())
+                .flatMap(folder -> unlessBroken(folder, kind));
+    }
+
+    private static Stream<FoundPlugin> expected(PluginFolder folder, PluginKind kind) {
+        List<FoundPlugin> found = folder.plugins(kind);
+        if (found.isEmpty()) {
+            folder.warnOfNoProvider(kind.toString());
+        }
+        return found.stream();
     }
 
     private static Stream<FoundPlugin> unlessBroken(PluginFolder folder, PluginKind kind) {
         try {
             return folder.plugins(kind).stream();
-        } catch (ConfigException _) {
-            folder.warnOnce();
+        } catch (ConfigException e) {
+            folder.warnOnce(Reasons.of(e));
             return Stream.empty();
         }
     }
@@ -258,12 +282,10 @@ public final class Plugins implements PluginLookup {
                     .flatMap(kind -> source.plugins(kind).stream())
                     .map(FoundPlugin::info)
                     .toList();
-            return found.isEmpty() && source instanceof PluginFolder folder
-                    ? Stream.of(PluginInfo.broken(
-                            folder.name(),
-                            folder.location(),
-                            "no jar declares a plugin: name the provider in module-info.java or in META-INF/services"))
-                    : found.stream();
+            if (found.isEmpty() && source instanceof PluginFolder folder) {
+                folder.warnOfNoProvider("plugin");
+            }
+            return found.stream();
         } catch (ConfigException e) {
             String name = source instanceof PluginFolder folder ? folder.name() : source.location();
             return Stream.of(PluginInfo.broken(name, source.location(), Reasons.of(e)));

@@ -10,11 +10,16 @@ import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.metadata.MetadataPart;
 import io.gokafka.broker.topic.TopicSetting;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +57,11 @@ class FeaturePluginsTest {
                         .toList());
         assertTrue(found().schemaFormats().names().contains("other"));
         assertTrue(found().objectStoreNames().contains("other"));
+
+        Files.copy(
+                plugins.resolve("acme/hello.jar"),
+                Files.createDirectory(plugins.resolve("schema-other")).resolve("hello.jar"));
+        assertEquals("other", found().schemaFormats().get("other").name(), "the folder with the kind's name wins");
     }
 
     @Test
@@ -111,13 +121,31 @@ class FeaturePluginsTest {
     }
 
     @Test
-    void folderWithoutAProviderIsListedWithTheRemedy() throws IOException {
+    void folderWithoutAProviderGetsAWarningAndIsNotBroken() throws IOException {
         new TestJar(temp)
                 .source("acme/Empty.java", "package acme; class Empty {}")
-                .writeTo(plugins.resolve("acme/empty.jar"));
+                .writeTo(plugins.resolve("feature-empty/empty.jar"));
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        StreamHandler handler = new StreamHandler(text, new SimpleFormatter());
+        Logger log = Logger.getLogger(Plugins.class.getName());
+        log.addHandler(handler);
+        try {
+            assertTrue(found().list().stream().noneMatch(PluginInfo::isBroken));
+            assertEquals(List.of(), found().features());
+        } finally {
+            log.removeHandler(handler);
+            handler.close();
+        }
+        String warnings = text.toString(StandardCharsets.UTF_8);
+        assertTrue(warnings.contains("feature-empty declares a plugin: name the provider"), warnings);
+        assertTrue(warnings.contains("feature-empty declares a feature: name the provider"), warnings);
+    }
 
-        String problem = found().list().getLast().problem().orElseThrow();
-        assertTrue(problem.startsWith("no jar declares a plugin"), problem);
+    @Test
+    void featureThatThrowsIsNamed() throws IOException {
+        feature("public int order() { throw new IllegalStateException(\"oops\"); }")
+                .writeTo(plugins.resolve("acme/hello.jar"));
+        assertRefused("acme has failed: oops", found().features().getFirst()::order);
     }
 
     private Plugins found() {
