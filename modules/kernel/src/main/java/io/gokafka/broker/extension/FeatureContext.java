@@ -104,7 +104,9 @@ public final class FeatureContext {
 
     /** Adds metrics to the page {@code /metrics}. */
     public void addMetrics(FeatureMetrics own) {
-        metrics.add(own);
+        GuardedReports guarded = new GuardedReports(own);
+        metrics.add(guarded);
+        warnings.add(guarded::failure);
     }
 
     /** The metrics of all features, also of those that are installed later. A feature may keep this list. */
@@ -129,7 +131,9 @@ public final class FeatureContext {
 
     /** Gives the present warnings of all sources, also of the sources that are added later. A feature may keep this object. */
     public Supplier<List<String>> warnings() {
-        return () -> warnings.stream().flatMap(source -> source.get().stream()).toList();
+        return () -> warnings.stream()
+                .flatMap(source -> GuardedReports.warningsOf(source).stream())
+                .toList();
     }
 
     /**

@@ -42,7 +42,14 @@ public interface AppendCheck {
                 }
                 needed.add(check);
             }
-            needed.forEach(check -> check.check(partition, config, batch, timeout));
+            try {
+                needed.forEach(check -> check.check(partition, config, batch, timeout));
+            } catch (LinkageError e) { // would end the connection, which also carries other topics
+                throw new RequestException(
+                        ErrorCode.UNSUPPORTED,
+                        "a feature cannot check the records of topic '" + partition.topic() + "': " + e
+                                + "; build the feature for this version of gokafka, or delete its setting from the topic");
+            }
         };
     }
 }

@@ -38,6 +38,18 @@ final class AppendCheckTest {
     }
 
     @Test
+    void aFeatureOfAnotherVersionRefusesTheBatch() {
+        AppendCheck stale = (_, _, _, _) -> {
+            throw new NoSuchMethodError("gone");
+        };
+        try (PartitionWorld upgraded =
+                PartitionWorld.checkedBy(AppendCheck.bySetting(Map.of("confluent.value.schema.validation", stale)))) {
+            upgraded.configure(DEMANDED);
+            assertEquals(ErrorCode.UNSUPPORTED, upgraded.refusal(plain("a")));
+        }
+    }
+
+    @Test
     void aBrokerWithoutARegistryAppendsNothingUnchecked() {
         try (PartitionWorld without = new PartitionWorld()) {
             without.configure(DEMANDED);

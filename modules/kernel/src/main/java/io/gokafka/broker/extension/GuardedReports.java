@@ -1,0 +1,47 @@
+package io.gokafka.broker.extension;
+
+import io.gokafka.broker.http.Exposition;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Turns a failure of one feature's metrics or warnings into a warning, so that the operator still sees the rest of the broker.
+ *
+ * <p>Threading: safe for use by several threads.
+ */
+final class GuardedReports implements FeatureMetrics {
+    private final FeatureMetrics metrics;
+    private volatile List<String> failure = List.of();
+
+    GuardedReports(FeatureMetrics metrics) {
+        this.metrics = metrics;
+    }
+
+    static List<String> warningsOf(Supplier<List<String>> source) {
+        try {
+            return List.copyOf(source.get());
+        } catch (RuntimeException | LinkageError e) {
+            return failed("warnings", source, e);
+        }
+    }
+
+    @Override
+    public void writeTo(Exposition out, Surveyed cluster) {
+        try {
+            metrics.writeTo(out, cluster);
+            failure = List.of();
+        } catch (RuntimeException | LinkageError e) {
+            failure = failed("metrics", metrics, e);
+        }
+    }
+
+    /** A warning if the last page lacked these metrics. */
+    List<String> failure() {
+        return failure;
+    }
+
+    private static List<String> failed(String what, Object source, Throwable cause) {
+        return List.of("The " + what + " of " + source.getClass().getNestHost().getName() + " are missing: " + cause
+                + ". Tell the feature's author.");
+    }
+}
