@@ -42,7 +42,7 @@ public final class OperatingSystem {
     }
 
     @Replaces("io.gokafka.broker.http.HttpBootstrap")
-    public static Optional<List<HostPort>> addresses(HostPort address, String transport, Optional<Tls> tls) {
+    public static Optional<List<HostPort>> ask(HostPort address, String transport, Optional<Tls> tls) {
         return Optional.empty();
     }
 
