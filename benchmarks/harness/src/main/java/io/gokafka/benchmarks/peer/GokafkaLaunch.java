@@ -43,7 +43,7 @@ record GokafkaLaunch(
             flags.join(List.of(founderGrpcAddress()));
         }
         settings.forEach((key, value) -> flags.set(key + "=" + value));
-        // Whoever measures may choose the heap and the JVM's options by the environment.
+        // The brokers inherit GOKAFKA_HEAP and GOKAFKA_JVM_OPTS from the benchmark.
         return image.builder(Path.of("").toAbsolutePath(), System.getenv(), flags.after(List.of("server")));
     }
 
