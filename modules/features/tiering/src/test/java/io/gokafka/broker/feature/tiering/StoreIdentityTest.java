@@ -16,14 +16,14 @@ import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -245,15 +245,33 @@ final class StoreIdentityTest extends TieringFixture {
         Files.move(folder.resolve(from), folder.resolve(to));
     }
 
+    /** Copies one moment of a folder, as a disk's snapshot does. A running broker may write meanwhile. */
     private void copy(String from, String to) throws IOException {
-        try {
-            Files.copy(folder.resolve(from), folder.resolve(to), StandardCopyOption.COPY_ATTRIBUTES);
-        } catch (NoSuchFileException _) {
-            return; // a temporary file of a running broker
-        }
-        for (String name :
-                Objects.requireNonNullElse(folder.resolve(from).toFile().list(), new String[0])) {
-            copy(from + "/" + name, to + "/" + name);
+        Path source = folder.resolve(from);
+        Path copy = Await.value("no file changes during a copy", () -> {
+            try {
+                Path attempt = Files.createTempDirectory(folder, "copy").resolve(to);
+                List<Path> names = names(source);
+                for (Path name : names) {
+                    Files.copy(source.resolve(name), attempt.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+                }
+                for (Path name : names) {
+                    if (Files.isRegularFile(attempt.resolve(name))
+                            && Files.mismatch(source.resolve(name), attempt.resolve(name)) >= 0) {
+                        return Optional.empty();
+                    }
+                }
+                return names.equals(names(source)) ? Optional.of(attempt) : Optional.empty();
+            } catch (IOException | UncheckedIOException _) {
+                return Optional.empty(); // the broker has deleted a temporary file
+            }
+        });
+        Files.move(copy, folder.resolve(to));
+    }
+
+    private static List<Path> names(Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.map(root::relativize).sorted().toList();
         }
     }
 }
