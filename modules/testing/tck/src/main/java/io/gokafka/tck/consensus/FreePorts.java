@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.LinkedHashSet;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.SequencedSet;
 
 /**
  * Free ports for what listens later: none that the system gives to an outgoing connection meanwhile, which Linux takes from 32768 on.
@@ -18,15 +18,20 @@ public final class FreePorts {
     private static final int ATTEMPTS = 1_000;
 
     private static final Random RANDOM = new Random(); // the test runs of one machine keep out of each other's way
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final SequencedSet<Integer> GIVEN = new LinkedHashSet<>();
 
     private FreePorts() {}
 
-    /** A loopback port that nothing listens on now, and that was not given before. */
-    public static int next() {
+    /** A loopback port that nothing listens on now, and that is not among the last 10,000 given ports. */
+    public static synchronized int next() {
+        if (GIVEN.size() > (TO - FROM) / 2) {
+            GIVEN.removeFirst();
+        }
         for (int i = 0; i < ATTEMPTS; i++) {
             int port = RANDOM.nextInt(FROM, TO);
-            if (isFree(port) && GIVEN.add(port)) {
+            // The probe binds the port, and would disturb a server that is about to listen there.
+            if (!GIVEN.contains(port) && isFree(port)) {
+                GIVEN.add(port);
                 return port;
             }
         }
