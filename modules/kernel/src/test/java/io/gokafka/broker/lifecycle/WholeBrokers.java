@@ -223,14 +223,28 @@ public final class WholeBrokers implements AutoCloseable {
         return ((RequestException) Await.failure(submit(running().getLast(), request))).failure();
     }
 
-    /** Asks each broker in turn until one answers. */
+    /** Asks each broker in turn until one answers. Fails after 30 s, and names each broker's last refusal. */
     public <R extends Response> R retry(Request<R> request) {
-        return Await.value(
-                request.getClass().getSimpleName() + " is answered",
-                () -> running().stream()
-                        .flatMap(broker ->
-                                Await.result(submit(broker, request).handle((answer, _) -> Stream.ofNullable(answer))))
-                        .findFirst());
+        Map<BrokerId, Throwable> refusals = new HashMap<>();
+        try {
+            return Await.value(
+                    request.getClass().getSimpleName() + " is answered", () -> firstAnswer(request, refusals));
+        } catch (AssertionError e) {
+            throw new AssertionError(e.getMessage() + "; the last refusals: " + refusals, e);
+        }
+    }
+
+    private <R extends Response> Optional<R> firstAnswer(Request<R> request, Map<BrokerId, Throwable> refusals) {
+        for (RunningBroker broker : running()) {
+            switch (Await.outcome(submit(broker, request))) {
+                case Await.Outcome.Success<R>(R answer) -> {
+                    return Optional.of(answer);
+                }
+                case Await.Outcome.Failure<R>(Throwable why) ->
+                    refusals.put(broker.info().id(), why);
+            }
+        }
+        return Optional.empty();
     }
 
     public <R extends Response> CompletableFuture<R> submit(RunningBroker broker, Request<R> request) {

@@ -17,7 +17,6 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.ListOffsets.Query;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.Request;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.lifecycle.WholeBrokers;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -77,14 +76,7 @@ abstract class TieringFixture {
     }
 
     void create(Map<String, String> configs) {
-        Await.until("the new cluster has raised its feature level", () -> {
-            try {
-                return cluster().retry(new CreateTopic(TOPIC, 1, 0, configs, false)) != null;
-            } catch (RequestException e) {
-                assertEquals(ErrorCode.UNSUPPORTED, e.code(), e.getMessage());
-                return false;
-            }
-        });
+        cluster().retry(new CreateTopic(TOPIC, 1, 0, configs, false));
     }
 
     static AlterTopicConfig alter(String... settings) {
