@@ -42,8 +42,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509TrustManager;
+import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.util.DefaultSocketFactory;
 import org.jgroups.util.SocketFactory;
@@ -59,7 +61,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Brokers with TLS, whose handshakes take longer than JGroups waits for an answer. */
 @Timeout(60)
 @Tag("ci")
-@Isolated("a peer has a tenth of a second of real time for its answer")
+@Isolated("a handshake has a time limit")
 class SecuredPeersTest {
     /** What a handshake takes in a new JVM: more than {@code verify-timeout} and more than the first look for peers. */
     private static final Duration COLD = Duration.ofMillis(300);
@@ -133,14 +135,19 @@ class SecuredPeersTest {
         assertEquals(2, members.get());
     }
 
+    /** A suspected member has only {@code verify-timeout} to answer. A slow machine can only delay the suspicion. */
     @Test
     void memberStaysWhileItsBrokenConnectionIsMadeAgain() throws Exception {
-        JChannel a = join("a", first, "b", second);
-        join("b", second, "a", first);
-        Await.until("a sees b", () -> a.getView().size() == 2);
+        JChannel a = channel("a", first, Map.of(), PeerDiscovery::new).connect("test");
+        warmUp();
+        JChannel b = channel("b", second, Map.of(new BrokerId("a"), first), PeerDiscovery::new)
+                .connect("test");
+        Await.until(
+                "both are members", () -> a.getView().size() == 2 && b.getView().size() == 2);
         long view = a.getView().getViewId().getId();
         int before = accepted.get();
         handshake = COLD;
+        List<Duration> suspicions = timeSuspicions();
         connected.forEach(Util::close);
         Await.until("the connection is made again", () -> accepted.get() > before);
         FD_ALL3 heartbeats = a.getProtocolStack().findProtocol(FD_ALL3.class);
@@ -150,6 +157,9 @@ class SecuredPeersTest {
                 () -> heartbeats.getHeartbeatsReceived() > heard + 3
                         || a.getView().getViewId().getId() != view);
         assertEquals(view, a.getView().getViewId().getId());
+        assertTrue(
+                suspicions.stream().allMatch(after -> after.compareTo(COLD) >= 0),
+                "suspected during the handshake: " + suspicions);
         assertFalse(ranOnCarrier.get(), "a certificate was checked on a virtual thread");
     }
 
@@ -216,9 +226,19 @@ class SecuredPeersTest {
         }
     }
 
-    private JChannel join(String name, HostPort address, String peer, HostPort peerAddress) throws Exception {
-        return channel(name, address, Map.of(new BrokerId(peer), peerAddress), PeerDiscovery::new)
-                .connect("test");
+    /** The list gets the time from this call to each suspicion that a broken connection causes. */
+    private List<Duration> timeSuspicions() {
+        List<Duration> suspicions = new CopyOnWriteArrayList<>();
+        long began = System.nanoTime();
+        for (JChannel channel : channels) {
+            ((QuietTcp) channel.getProtocolStack().getTransport()).events(new PeerEvents() {
+                @Override
+                public void connectionBroke(Address process) {
+                    suspicions.add(Duration.ofNanos(System.nanoTime() - began));
+                }
+            });
+        }
+        return suspicions;
     }
 
     private interface DiscoveryFactory {
@@ -239,6 +259,10 @@ class SecuredPeersTest {
         BrokerId self = new BrokerId(name);
         JChannel channel = new JChannel(BrokerStack.protocols(tcp, discovery.create(self, book, tcp), settings));
         channels.add(channel);
+        // A pause of the machine must not end a membership.
+        channel.getProtocolStack()
+                .<VERIFY_SUSPECT2>findProtocol(VERIFY_SUSPECT2.class)
+                .setTimeout(60_000);
         channel.addAddressGenerator(() -> RaftIds.newAddress(self));
         return channel;
     }

@@ -104,8 +104,8 @@ final class ConsoleTest {
             List<String> backward = read("mixed", query + "&direction=backward");
             assertEquals(byPartition(forward.reversed()), byPartition(backward), query);
         }
-        List<String> all = read("mixed", "limit=200");
-        assertEquals(all.subList(all.size() - 5, all.size()), read("mixed", "from=newest&limit=5"));
+        List<String> all = read("mixed", "partition=1&limit=200");
+        assertEquals(all.subList(all.size() - 5, all.size()), read("mixed", "partition=1&from=newest&limit=5"));
         cluster.console().assertRefused("choose one from 3 to", "GET topics/mixed/records?partition=0&from=1", "");
         cluster.console().assertRefused("a time such as", "GET topics/mixed/records?from=-1&partial=true", "");
         cluster.console().assertRefused("cursor", "GET topics/mixed/records?cursor=9:0", "");
@@ -121,6 +121,23 @@ final class ConsoleTest {
     /** A slow step ends early in some partitions, so only the order within a partition is fixed. */
     private static Map<Character, List<String>> byPartition(List<String> places) {
         return places.stream().collect(Collectors.groupingBy(place -> place.charAt(0)));
+    }
+
+    /** Even a slow step reads one record of each partition, so pages of one record have a fixed order. */
+    @Test
+    void partitionsAreMergedByTimeInBothDirections() {
+        create("merged", 3);
+        int[][] times = {{2, 3, 6}, {1, 3, 7}, {3, 4, 5}};
+        for (int partition = 0; partition < times.length; partition++) {
+            for (int time : times[partition]) {
+                cluster.produce("merged", partition, TestBatches.at(TestBatches.TIME + time, "v"));
+            }
+        }
+
+        List<String> byTime = List.of("1@0", "0@0", "0@1", "1@1", "2@0", "2@1", "2@2", "0@2", "1@2");
+        assertEquals(byTime, read("merged", "limit=1"));
+        assertEquals(byTime.reversed(), read("merged", "limit=1&direction=backward"));
+        assertEquals(List.of("1@2"), read("merged", "limit=1&from=newest"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.management;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.broker.lifecycle.WholeBrokers;
@@ -24,7 +23,9 @@ class OutageMetricsTest {
             brokers.retry(new CreateTopic("strict", 1, 3, Map.of("min.insync.replicas", "3"), false));
             awaitValues(brokers, "kafka_topic_partition_leader", "single", "1", "2", "3");
             awaitValues(brokers, "gokafka_partition_under_min_isr", "strict", "0");
-            assertFalse(brokers.console().json("GET usage/users", "").has("incomplete"));
+            Await.until(
+                    "all brokers give their figures",
+                    () -> !brokers.console().json("GET usage/users", "").has("incomplete"));
 
             brokers.stopLast();
             awaitValues(brokers, "kafka_topic_partition_leader", "single", "-1", "1", "2");

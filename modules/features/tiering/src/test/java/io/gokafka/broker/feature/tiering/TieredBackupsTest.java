@@ -115,7 +115,7 @@ final class TieredBackupsTest extends TieringFixture {
         assertEquals(2, cluster().ask(new ResumeTierDeletion()).partitions());
         Await.until("only the listed object is left", () -> objects().size() == 1);
         assertReads(TOPIC, 20, 30);
-        assertEquals("", attention());
+        Await.until("no partition waits", () -> attention().isEmpty());
     }
 
     @Test

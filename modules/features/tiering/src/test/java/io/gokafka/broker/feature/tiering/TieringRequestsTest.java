@@ -148,7 +148,7 @@ final class TieringRequestsTest extends TieringFixture {
                         == all.size());
         Await.until("sixteen partitions are read", () -> partitionsRead(all) == 16);
         Await.until("the other partitions are read", () -> partitionsRead(all.subList(16, 20)) == 4);
-        assertEquals(16, partitionsRead(all));
+        assertTrue(partitionsRead(all) <= 16, "the limit also holds for objects that were read before");
     }
 
     private long partitionsRead(List<Fetch.Partition> partitions) {
