@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -21,6 +22,8 @@ import io.gokafka.api.request.SchemaMetadata;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.api.schema.SchemaFormats;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -104,6 +107,41 @@ class SchemaCommandsTest {
                         .input("\"string\"")
                         .run("schemas", "register", "s", "-")
                         .code());
+    }
+
+    @Test
+    void aTypeThatTheBrokersLackIsAWrongCommandLine() {
+        Shell shell = new Shell(cluster).input("id:int");
+        assertEquals(
+                0,
+                shell.run("schemas", "register", "s", "-", "--type", "csv").code(),
+                "only the brokers need the plugin");
+
+        cluster.answering(RegisterSchema.class, request -> {
+            throw unknownType(request.schema());
+        });
+        cluster.answering(CheckSchema.class, request -> {
+            throw unknownType(request.schema());
+        });
+        for (String command : List.of("register", "check")) {
+            Shell.Result result = shell.run("schemas", command, "s", "-", "--type", "avor");
+            assertEquals(2, result.code(), result.err());
+            assertTrue(result.err().contains("--type: there is no schema type 'AVOR'"), result.err());
+            assertEquals(
+                    1, shell.run("schemas", command, "s", "-", "--type", "avro").code());
+        }
+
+        cluster.answering(RegisterSchema.class, _ -> {
+            throw new RequestException(ErrorCode.INVALID_SCHEMA, "a column has no name");
+        });
+        assertEquals(
+                1, shell.run("schemas", "register", "s", "-", "--type", "csv").code());
+    }
+
+    /** The refusal of a broker without formats. */
+    private static RequestException unknownType(SchemaDefinition schema) {
+        var refusal = assertThrows(SchemaException.class, () -> schema.parse(SchemaFormats.of(List::of), List.of()));
+        return new RequestException(ErrorCode.INVALID_SCHEMA, String.valueOf(refusal.getMessage()));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.gokafka.cli.command.schemas;
 
 import com.beust.jcommander.Parameter;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.SchemaDefinition;
+import io.gokafka.api.schema.SchemaException;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.schema.SchemaFile;
@@ -11,10 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** How a file is read as a schema. */
 final class SchemaFileOptions {
+    private static final Set<String> BUILT_IN =
+            Set.of(SchemaDefinition.AVRO, SchemaDefinition.PROTOBUF, SchemaDefinition.JSON);
 
     @Parameter(
             names = "--type",
@@ -46,6 +52,23 @@ final class SchemaFileOptions {
                         () -> CliException.usage(
                                 "the format of the schema is not clear; add --type avro, --type protobuf or --type json, or the type of a plugin"));
         return new SchemaDefinition(format, text, parsed);
+    }
+
+    /**
+     * Runs a call that parses the schema, and reports a misspelled {@code --type} as a wrong command line. The command cannot check the type
+     * earlier, because a format's plugin may be installed only on the brokers.
+     */
+    static <T> T checkingType(SchemaDefinition schema, Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (RequestException | SchemaException.UnknownFormat e) {
+            // An unknown type has the same error code as an invalid text.
+            String message = String.valueOf(e.getMessage());
+            if (!BUILT_IN.contains(schema.type()) && message.startsWith("there is no schema type ")) {
+                throw CliException.usage("--type: " + message);
+            }
+            throw e;
+        }
     }
 
     private static SchemaDefinition.Reference reference(String text) {

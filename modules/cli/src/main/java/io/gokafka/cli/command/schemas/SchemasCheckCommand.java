@@ -47,8 +47,9 @@ public final class SchemasCheckCommand extends ClientCommand {
         }
         SchemaDefinition schema = file.read(path, invocation.terminal());
         try (GokafkaClient client = connection.connect(invocation)) {
-            CheckSchema.Result result =
-                    client.schemas().check(new CheckSchema(subject, schema, against == null ? 0 : against, false));
+            CheckSchema request = new CheckSchema(subject, schema, against == null ? 0 : against, false);
+            CheckSchema.Result result = SchemaFileOptions.checkingType(
+                    schema, () -> client.schemas().check(request));
             boolean isCompatible = result.conflicts().isEmpty();
             boolean isNew = isCompatible && isNew(client.schemas(), subject);
             output.showLine(invocation.out(), text(subject, result, isNew), json -> {

@@ -67,7 +67,8 @@ public final class SchemasDiffCommand extends ClientCommand {
             Schemas schemas = client.schemas();
             Side named = side(schemas, formats, first);
             if (ofFile.isPresent()) {
-                ParsedSchema parsed = ofFile.get().parse(formats, dependencies(schemas, ofFile.get()));
+                ParsedSchema parsed = SchemaFileOptions.checkingType(
+                        ofFile.get(), () -> ofFile.get().parse(formats, dependencies(schemas, ofFile.get())));
                 show(named, new Side(String.valueOf(path), parsed), invocation);
             } else if (second.isPresent()) {
                 show(named, side(schemas, formats, second.get()), invocation);

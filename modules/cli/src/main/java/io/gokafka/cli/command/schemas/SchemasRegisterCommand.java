@@ -36,8 +36,8 @@ public final class SchemasRegisterCommand extends ClientCommand {
         String path = invocation.plain().last("FILE");
         SchemaDefinition schema = file.read(path, invocation.terminal());
         try (GokafkaClient client = connection.connect(invocation)) {
-            RegisterSchema.Result result =
-                    client.schemas().register(new RegisterSchema(subject, schema, normalize, 0, 0));
+            RegisterSchema.Result result = SchemaFileOptions.checkingType(
+                    schema, () -> client.schemas().register(new RegisterSchema(subject, schema, normalize, 0, 0)));
             SchemaVersion version = result.version();
             output.showLine(
                     invocation.out(),
