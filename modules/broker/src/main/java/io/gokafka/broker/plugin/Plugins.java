@@ -5,7 +5,6 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.objects.ObjectStoreProvider;
-import io.gokafka.api.schema.SchemaFormat;
 import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.source.SourceProvider;
 import io.gokafka.api.stability.Unstable;
@@ -200,8 +199,7 @@ public final class Plugins implements PluginLookup {
     /** The installed schema formats. The folders are opened at the result's first use. */
     @Override
     public SchemaFormats schemaFormats() {
-        return SchemaFormats.of(
-                () -> formats().map(plugin -> (SchemaFormat) plugin.provider()).toList());
+        return SchemaFormats.of(() -> formats().map(PluginFormat::of).toList());
     }
 
     /** As in each lookup, the folders that are named for the kind come first. So a copy such as {@code old-formats} does no harm. */

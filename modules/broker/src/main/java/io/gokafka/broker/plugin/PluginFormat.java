@@ -1,0 +1,61 @@
+package io.gokafka.broker.plugin;
+
+import io.gokafka.api.schema.ParsedSchema;
+import io.gokafka.api.schema.SchemaException;
+import io.gokafka.api.schema.SchemaFormat;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns an unexpected exception of a plugin's format, or of its schemas, into a {@link SchemaException} that names the format. A proxy covers
+ * every method, also a default method that the interfaces get later.
+ */
+record PluginFormat(String name, Object target) implements InvocationHandler {
+    private static final System.Logger LOG = System.getLogger(Plugins.class.getName());
+
+    /** The formats that ship with gokafka stay as they are, because their exceptions are defects of gokafka. */
+    static SchemaFormat of(FoundPlugin plugin) {
+        SchemaFormat format = (SchemaFormat) plugin.provider();
+        return format.getClass().getName().startsWith("io.gokafka.schema.formats.")
+                ? format
+                : wrap(plugin.name(), SchemaFormat.class, format);
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        Object[] own = arguments == null
+                ? new Object[0]
+                : Arrays.stream(arguments).map(PluginFormat::unwrap).toArray();
+        try {
+            Object result = method.invoke(target, own);
+            return result instanceof ParsedSchema schema ? wrap(name, ParsedSchema.class, schema) : result;
+        } catch (InvocationTargetException e) {
+            Throwable failure = e.getTargetException();
+            if (failure instanceof SchemaException || failure instanceof OutOfMemoryError) {
+                throw failure;
+            }
+            String message = "the plugin of the schema format '" + name + "' has failed in " + method.getName() + "(): "
+                    + failure + "; tell the plugin's author";
+            LOG.log(System.Logger.Level.DEBUG, message, failure); // each record of a topic may fail
+            throw new SchemaException.UnknownFormat(message).initCause(failure);
+        }
+    }
+
+    private static <T> T wrap(String name, Class<T> type, T target) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new PluginFormat(name, target)));
+    }
+
+    /** A comparison expects the plugin's own class. */
+    private static Object unwrap(Object argument) {
+        return argument instanceof ParsedSchema
+                        && Proxy.isProxyClass(argument.getClass())
+                        && Proxy.getInvocationHandler(argument) instanceof PluginFormat handler
+                ? handler.target
+                : argument;
+    }
+}
