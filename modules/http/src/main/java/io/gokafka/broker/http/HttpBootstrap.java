@@ -35,20 +35,8 @@ public final class HttpBootstrap {
      *
      * @param transport the name of the endpoint, as {@code grpc}
      * @param tls asks by HTTPS, as a broker
-     * @return empty when no gokafka status server answers there: nothing listens, it is another protocol (as the brokers' client
+     * @return empty when no gokafka status server answers there: the host is unknown, it is another protocol (as the brokers' client
      *     port), or another web server
-     */
-    public static Optional<List<HostPort>> addresses(HostPort address, String transport, Optional<Tls> tls) {
-        try {
-            return ask(address, transport, tls);
-        } catch (ConnectException | SocketTimeoutException _) {
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * As {@link #addresses}, for a caller that must tell a slow or starting server from another protocol.
-     *
      * @throws ConnectException when nothing listens
      * @throws SocketTimeoutException when the port has not answered in time
      */

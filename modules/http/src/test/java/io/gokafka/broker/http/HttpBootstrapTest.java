@@ -1,14 +1,17 @@
 package io.gokafka.broker.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.security.Security;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -17,13 +20,12 @@ import org.junit.jupiter.api.Test;
 
 class HttpBootstrapTest {
     @Test
-    void addressesComeFromAStatusServer() {
+    void addressesComeFromAStatusServer() throws IOException {
         try (HttpServer server = TestStatus.serve(TestStatus.ANY_PORT, new TestStatus(), Security.OFF)) {
             assertEquals(
                     Optional.of(List.of(HostPort.parse("[::1]:9092"), HostPort.parse("[::1]:9091"))),
-                    HttpBootstrap.addresses(server.boundAddress(), "grpc", Optional.empty()));
-            assertEquals(
-                    Optional.of(List.of()), HttpBootstrap.addresses(server.boundAddress(), "none", Optional.empty()));
+                    HttpBootstrap.ask(server.boundAddress(), "grpc", Optional.empty()));
+            assertEquals(Optional.of(List.of()), HttpBootstrap.ask(server.boundAddress(), "none", Optional.empty()));
         }
     }
 
@@ -48,30 +50,31 @@ class HttpBootstrapTest {
     void silentPortCostsNoMoreThanTheTimeout() throws IOException {
         long start = System.nanoTime();
 
-        assertEquals(Optional.empty(), answerOf(new byte[0], false));
+        assertThrows(SocketTimeoutException.class, () -> answerOf(new byte[0], false));
 
         assertTrue(Duration.ofNanos(System.nanoTime() - start).compareTo(HttpBootstrap.TIMEOUT.multipliedBy(3)) < 0);
     }
 
     @Test
-    void portThatNothingListensOnAndUnknownHostAreEmpty() throws IOException {
+    void portThatNothingListensOnFailsAndUnknownHostIsEmpty() throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
 
-        assertEquals(
-                Optional.empty(), HttpBootstrap.addresses(new HostPort("127.0.0.1", port), "grpc", Optional.empty()));
+        assertThrows(
+                ConnectException.class,
+                () -> HttpBootstrap.ask(new HostPort("127.0.0.1", port), "grpc", Optional.empty()));
         assertEquals(
                 Optional.empty(),
-                HttpBootstrap.addresses(HostPort.parse("no-such-host.invalid:1"), "grpc", Optional.empty()));
+                HttpBootstrap.ask(HostPort.parse("no-such-host.invalid:1"), "grpc", Optional.empty()));
     }
 
     /** Asks a server that answers with these bytes, and then closes the connection or keeps it. */
     private static Optional<List<HostPort>> answerOf(byte[] bytes, boolean closes) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> serve(server, bytes, closes));
-            return HttpBootstrap.addresses(new HostPort("127.0.0.1", server.getLocalPort()), "grpc", Optional.empty());
+            return HttpBootstrap.ask(new HostPort("127.0.0.1", server.getLocalPort()), "grpc", Optional.empty());
         }
     }
 

@@ -8,6 +8,8 @@ import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.http.HttpBootstrap;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,11 +27,12 @@ import java.util.concurrent.TimeUnit;
  * may be wrong, as when the broker there has lost its disk and founded a cluster anew.
  *
  * <p>A member needs nobody's answer to start: who is down or starts as well, as all are when a cluster is started again, says so at once, and
- * who is silent is not waited for much longer.
+ * who is silent is not waited for much longer. Silence does not prove that the address is of the same cluster, so the log has a warning.
  *
  * <p>Threading: for one thread; blocks.
  */
 final class ClusterCheck {
+    private static final System.Logger LOG = System.getLogger(ClusterCheck.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Metadata OF_NO_TOPIC = new Metadata(List.of(), false, false);
 
@@ -71,6 +74,11 @@ final class ClusterCheck {
     private static void refuseOther(
             Identity known, Path dataDirectory, HostPort address, Future<Optional<String>> answer) {
         if (answer.state() != Future.State.SUCCESS) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "join-addr " + address
+                            + " has not answered, so its cluster is unknown. This broker goes on in its own cluster "
+                            + known.clusterId() + ". To join another cluster, give this broker an empty --data-dir");
             return;
         }
         answer.resultNow().filter(cluster -> !cluster.equals(known.clusterId())).ifPresent(cluster -> {
@@ -82,9 +90,17 @@ final class ClusterCheck {
         });
     }
 
+    private List<HostPort> targets(HostPort address) throws SocketTimeoutException {
+        try {
+            return HttpBootstrap.ask(address, transport, tls).orElse(List.of(address));
+        } catch (ConnectException _) {
+            return List.of(address); // a transport need not use TCP
+        }
+    }
+
     /** The id of the cluster that an address belongs to; empty when nobody there can tell. */
-    private Optional<String> clusterOf(HostPort address) throws InterruptedException {
-        for (HostPort target : HttpBootstrap.addresses(address, transport, tls).orElse(List.of(address))) {
+    private Optional<String> clusterOf(HostPort address) throws InterruptedException, SocketTimeoutException {
+        for (HostPort target : targets(address)) {
             try {
                 return Optional.of(connections
                         .broker(target)
