@@ -1,6 +1,5 @@
 package io.gokafka.broker.metadata;
 
-import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -9,9 +8,8 @@ import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.state.Decision;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** What the kernel decides about {@link Copies}. Pure. */
 final class CopyDecisions {
@@ -39,16 +37,12 @@ final class CopyDecisions {
 
     /** Gives a copy the partitions that its source has got, unless the copy's promotion is past cancelling. */
     static Decision<CreatePartitions.Result> grow(
-            ClusterState state, UUID id, int total, Set<BrokerId> reachable, Consumer<CreatePartitions> checkRoom) {
+            ClusterState state, UUID id, int total, Function<CreatePartitions, Decision<CreatePartitions.Result>> add) {
         return state.view()
                 .copies()
                 .find(id)
                 .filter(copy -> copy.state().isCopying())
-                .map(copy -> {
-                    CreatePartitions request = new CreatePartitions(copy.name(), total, List.of(), false);
-                    checkRoom.accept(request);
-                    return TopicDecisions.addPartitions(state, request, reachable);
-                })
+                .map(copy -> add.apply(new CreatePartitions(copy.name(), total, List.of(), false)))
                 .orElseGet(() -> Decision.unchanged(new CreatePartitions.Result()));
     }
 }

@@ -8,7 +8,6 @@ import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.topic.TopicConfig;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * Shows the features what a request would make of its topics. Each method takes the kernel's decision, so the request is known to be valid. A method
@@ -21,12 +20,6 @@ record PlanChecks(ClusterImage image, TopicConfig.Retention usual) {
 
     <T> Decision<T> grown(CreatePartitions request, Decision<T> decision) {
         return checked(present(request.topic()).grownTo(request.total()), decision);
-    }
-
-    <T> Decision<T> grownCopy(UUID topic, int total, Decision<T> decision) {
-        return decision.records().isEmpty()
-                ? decision
-                : checked(TopicPlan.Topic.of(image.topic(topic).orElseThrow()).grownTo(total), decision);
     }
 
     /** A move can always be cancelled. */

@@ -18,6 +18,7 @@ import io.gokafka.broker.state.Decision;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** What requests to create, grow and delete topics come to, given the metadata: pure functions. */
 final class TopicDecisions {
@@ -138,13 +139,17 @@ final class TopicDecisions {
 
     /** Gives a topic more partitions. */
     static Decision<CreatePartitions.Result> addPartitions(
-            ClusterState state, CreatePartitions request, Set<BrokerId> reachable) {
+            ClusterState state,
+            CreatePartitions request,
+            Set<BrokerId> reachable,
+            Consumer<PartitionsAdded> checkRoom) {
         PartitionsAdded change = addition(state.view(), request, reachable);
+        checkRoom.accept(change);
         return decision(request.validateOnly() ? List.of() : List.of(change), new CreatePartitions.Result());
     }
 
     /** Places the partitions that a request adds. */
-    static PartitionsAdded addition(ClusterImage image, CreatePartitions request, Set<BrokerId> reachable) {
+    private static PartitionsAdded addition(ClusterImage image, CreatePartitions request, Set<BrokerId> reachable) {
         ClusterImage.Topic topic = changeable(image, request.topic());
         int added = request.total() - topic.partitionCount();
         if (added == 0) {

@@ -88,20 +88,11 @@ final class TopicPolicy {
 
     Decision<CreatePartitions.Result> addPartitions(ClusterState state, CreatePartitions request) {
         state.view().topic(request.topic()).ifPresent(topic -> TopicGuards.checkAddPartitions(state.view(), topic));
-        checkRoom(state.view(), request);
-        return OperatorPlacements.add(
-                state,
-                request,
-                plans(state).grown(request, TopicDecisions.addPartitions(state, request, reachable.get())));
+        return OperatorPlacements.add(state, request, grow(state, request));
     }
 
     Decision<CreatePartitions.Result> growCopy(ClusterState state, UUID topic, int total) {
-        return plans(state)
-                .grownCopy(
-                        topic,
-                        total,
-                        CopyDecisions.grow(
-                                state, topic, total, reachable.get(), request -> checkRoom(state.view(), request)));
+        return CopyDecisions.grow(state, topic, total, request -> grow(state, request));
     }
 
     Decision<ReassignPartition.Result> reassign(ClusterState state, ReassignPartition request) {
@@ -136,11 +127,13 @@ final class TopicPolicy {
         return created;
     }
 
-    private void checkRoom(ClusterImage image, CreatePartitions request) {
-        partitionLimit.check(
-                image,
-                request.topic(),
-                TopicDecisions.addition(image, request, reachable.get()).initialVoters());
+    private Decision<CreatePartitions.Result> grow(ClusterState state, CreatePartitions request) {
+        Decision<CreatePartitions.Result> placed = TopicDecisions.addPartitions(
+                state,
+                request,
+                reachable.get(),
+                added -> partitionLimit.check(state.view(), request.topic(), added.initialVoters()));
+        return plans(state).grown(request, placed);
     }
 
     private PlanChecks plans(ClusterState state) {

@@ -209,7 +209,7 @@ final class BulkMoveDecisionsTest {
     void partitionsThatAreAddedWhileTheFactorRisesGetTheHigherFactor() {
         given("a b");
         setFactor(3);
-        made(TopicDecisions.addPartitions(state, new CreatePartitions("t", 3, List.of(), false), up));
+        made(TopicDecisions.addPartitions(state, new CreatePartitions("t", 3, List.of(), false), up, _ -> {}));
 
         Placement added = topic().placements().getLast();
         assertEquals(List.of(3, 3), List.of(added.factor(), added.replicas().size()));

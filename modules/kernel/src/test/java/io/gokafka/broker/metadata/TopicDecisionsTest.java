@@ -76,7 +76,7 @@ final class TopicDecisionsTest {
 
     private static Decision<CreatePartitions.Result> grow(
             ClusterState state, int total, List<List<BrokerId>> replicas) {
-        return TopicDecisions.addPartitions(state, new CreatePartitions("t", total, replicas, false), ALL);
+        return TopicDecisions.addPartitions(state, new CreatePartitions("t", total, replicas, false), ALL, _ -> {});
     }
 
     @Test
@@ -218,10 +218,12 @@ final class TopicDecisionsTest {
             refused(ErrorCode.INVALID_PARTITIONS, () -> grow(state, total, List.of()));
         }
         CreatePartitions unknown = new CreatePartitions("u", 2, List.of(), false);
-        refused(ErrorCode.UNKNOWN_TOPIC, () -> TopicDecisions.addPartitions(state, unknown, ALL));
+        refused(ErrorCode.UNKNOWN_TOPIC, () -> TopicDecisions.addPartitions(state, unknown, ALL, _ -> {}));
         CreatePartitions internal = new CreatePartitions(TopicNames.CONSUMER_OFFSETS, 2, List.of(), false);
-        refused(ErrorCode.INTERNAL_TOPIC, () -> TopicDecisions.addPartitions(state, internal, ALL));
+        refused(ErrorCode.INTERNAL_TOPIC, () -> TopicDecisions.addPartitions(state, internal, ALL, _ -> {}));
         CreatePartitions check = new CreatePartitions("t", 3, List.of(), true);
-        assertTrue(TopicDecisions.addPartitions(state, check, ALL).records().isEmpty());
+        assertTrue(TopicDecisions.addPartitions(state, check, ALL, _ -> {})
+                .records()
+                .isEmpty());
     }
 }
