@@ -22,6 +22,7 @@ import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.ReassignPartition;
+import io.gokafka.api.request.RecoverPartition;
 import io.gokafka.api.request.RequestException;
 import java.util.ArrayList;
 import java.util.List;
@@ -268,8 +269,8 @@ class TopicAdminCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void partitionsWithoutALeaderGoOnOnceLossIsAccepted() {
+        refuseRecoveryWithoutLoss();
         Metadata.Partition leaderless =
                 new Metadata.Partition(1, Optional.empty(), 4, List.of(NODE1, NODE2), List.of(NODE2));
         cluster.withDeadBroker(NODE2);
@@ -293,8 +294,8 @@ class TopicAdminCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void acceptingALossIsNotAdvisedWhenNoReplicaRuns() {
+        refuseRecoveryWithoutLoss();
         cluster.withDeadBroker(NODE2)
                 .withTopic(topic(new Metadata.Partition(0, Optional.empty(), 4, List.of(NODE2), List.of())));
         String advice = new Shell(cluster).run("topics", "recover", "moved").err();
@@ -379,6 +380,12 @@ class TopicAdminCommandsTest {
             assertEquals(3, result.code(), result.err());
             assertEquals(1, result.err().lines().count(), result.err());
         }
+    }
+
+    private void refuseRecoveryWithoutLoss() {
+        cluster.answering(RecoverPartition.class, _ -> {
+            throw new RequestException(ErrorCode.INVALID_REQUEST, "acknowledged records may be lost");
+        });
     }
 
     private static Metadata.Topic topic(Metadata.Partition... partitions) {

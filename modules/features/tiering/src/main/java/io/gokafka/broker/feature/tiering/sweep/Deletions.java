@@ -19,13 +19,15 @@ final class Deletions {
 
     private final TierStore store;
     private final long term;
+    private final int batchSize;
     private final List<String> batch = new ArrayList<>();
     private long listedObjects;
     private boolean hasDeletedRecords;
 
-    Deletions(TierStore store, long term) {
+    Deletions(TierStore store, long term, int batchSize) {
         this.store = store;
         this.term = term;
+        this.batchSize = batchSize;
     }
 
     long listedObjects() {
@@ -38,7 +40,7 @@ final class Deletions {
                 .flatMap(key -> ObjectName.ofKey(key).stream())
                 .anyMatch(object -> object.end() <= logStart);
         batch.addAll(keys);
-        if (batch.size() >= BATCH) {
+        if (batch.size() >= batchSize) {
             flush();
         }
     }
@@ -79,14 +81,14 @@ final class Deletions {
             keys.clear();
             store.list(stored.log().prefix(), key -> {
                 listedObjects++;
-                if (ObjectName.ofKey(key).filter(isUnlisted).isPresent() && keys.add(key) && keys.size() > BATCH) {
+                if (ObjectName.ofKey(key).filter(isUnlisted).isPresent() && keys.add(key) && keys.size() > batchSize) {
                     keys.removeLast();
                 }
             });
             if (delete(List.copyOf(keys)) < keys.size()) {
                 return false;
             }
-        } while (keys.size() == BATCH);
+        } while (keys.size() == batchSize);
         return true;
     }
 

@@ -47,7 +47,7 @@ final class Sweep {
         this.store = store;
         this.problems = problems;
         this.losses = losses;
-        this.deletions = new Deletions(store, term);
+        this.deletions = new Deletions(store, term, Deletions.BATCH);
     }
 
     /** About how many requests the listings have taken. */

@@ -83,13 +83,13 @@ final class SweepPartsTest {
     }
 
     @Test
-    @Tag("slow")
     void aLongDeletionListsOnceForEachBatchAndSparesLaterTerms() throws InterruptedException {
-        InventedStore store = new InventedStore(1, Deletions.BATCH + 20);
+        int batch = 100;
+        InventedStore store = new InventedStore(1, batch + 20);
         StoredLog stored = stored(store);
-        store.put(FIRST.prefix() + new ObjectName(0, 10, 2, Deletions.BATCH + 15, -1, false), ByteBuffer.allocate(1));
+        store.put(FIRST.prefix() + new ObjectName(0, 10, 2, batch + 15, -1, false), ByteBuffer.allocate(1));
 
-        new Deletions(store.tiers, 1).deleteBelow(stored, 10L * (Deletions.BATCH + 10));
+        new Deletions(store.tiers, 1, batch).deleteBelow(stored, 10L * (batch + 10));
 
         assertEquals(10, store.present.cardinality());
         assertEquals(3, store.listings);
