@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** The plugin {@code bare}: another plugin without any {@link ConsensusAbility}. It has only the methods that each plugin must have. */
+/** The plugin {@code bare}: another plugin without any optional ability. It has only the methods that each plugin must have. */
 public class BareConsensusProvider implements ConsensusProvider {
     private final ConsensusProvider plugin;
 
