@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param deadLetterTopic the group's dead-letter topic. The topic may not exist, or may refuse dead letters: see
  *     {@link ShareSettings#deadLetterProblem}
  * @param deadLetterCopiesRecord whether a dead letter has the record's key and value, and not only the headers that locate the record
+ * @param isOrderedByKey whether a record waits until the earlier records of its key are finished or dead
  */
 public record ShareGroupConfig(
         Duration sessionTimeout,
@@ -33,7 +34,8 @@ public record ShareGroupConfig(
         Duration retryBackoff,
         Duration maxRetryBackoff,
         Optional<String> deadLetterTopic,
-        boolean deadLetterCopiesRecord) {
+        boolean deadLetterCopiesRecord,
+        boolean isOrderedByKey) {
     /** Where a group starts in a partition without stored state. */
     public sealed interface OffsetReset {
         /** At the start of the log. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The settings that a single share group can have. The names are Kafka's, except those of the retry backoff, which Kafka lacks. */
+/** The settings that a single share group can have. The names are Kafka's, except those of the retry backoff, the ordering and the queue's topics, which Kafka lacks. */
 public enum ShareGroupSetting {
     DEAD_LETTER_COPY(
             "errors.deadletterqueue.copy.record.enable",
@@ -50,6 +50,11 @@ public enum ShareGroupSetting {
             DescribeConfig.Type.STRING,
             "read_uncommitted",
             "With read_committed the group gets no records of open or aborted transactions."),
+    ORDERING_MODE(
+            "share.ordering.mode",
+            DescribeConfig.Type.STRING,
+            "none",
+            "With key, a record is delivered only after all earlier records of its key in its partition are finished or dead. Changes only in a group without members."),
     MAX_RECORD_LOCKS(
             "share.partition.max.record.locks",
             "group-share-partition-max-record-locks",
@@ -149,6 +154,7 @@ public enum ShareGroupSetting {
                         "latest, earliest, or by_duration: and an ISO 8601 duration such as PT1H");
             case ISOLATION_LEVEL ->
                 require(text.matches("read_(un)?committed"), value, "read_committed or read_uncommitted");
+            case ORDERING_MODE -> require(text.matches("none|key"), value, "none or key");
             case DEAD_LETTER_TOPIC ->
                 require(
                         text.isEmpty()
@@ -208,7 +214,11 @@ public enum ShareGroupSetting {
 
     /** The feature level from which all brokers know the setting. */
     public FeatureLevel needs() {
-        return this == QUEUE_TOPICS ? FeatureLevel.BROKER_CONFIGS : FeatureLevel.QUEUES;
+        return switch (this) {
+            case QUEUE_TOPICS -> FeatureLevel.BROKER_CONFIGS;
+            case ORDERING_MODE -> FeatureLevel.JGROUPS_RAFT;
+            default -> FeatureLevel.QUEUES;
+        };
     }
 
     /** The names in a value of {@link #QUEUE_TOPICS}. */

@@ -42,6 +42,7 @@ final class ShareSettingsTest {
                         Duration.ZERO,
                         Duration.ofMinutes(5),
                         Optional.of("dlq.jobs"),
+                        false,
                         false),
                 settings.configOf(own));
     }

@@ -28,6 +28,7 @@ final class Moments {
                 backoff,
                 Duration.ofMinutes(5),
                 hasDeadLetterTopic ? Optional.of("dlq.jobs") : Optional.empty(),
+                false,
                 false);
     }
 
