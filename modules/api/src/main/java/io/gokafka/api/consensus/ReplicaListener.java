@@ -64,6 +64,14 @@ public interface ReplicaListener {
         return true;
     }
 
+    /**
+     * Asked of a leader just before leadership returns to the preferred voter. The broker begins to finish work that only this leader can finish.
+     * After false, ask again within half a second; the answer is true after some seconds at most. If a plugin never asks, such work is repeated.
+     */
+    default boolean isReadyToHandBack() {
+        return true;
+    }
+
     /** The replica has stopped for good, because going on might lose or show wrong data. */
     void onFailure(Throwable fault);
 }

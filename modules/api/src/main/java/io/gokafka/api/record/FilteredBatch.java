@@ -1,6 +1,7 @@
 package io.gokafka.api.record;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -43,6 +44,25 @@ public final class FilteredBatch {
             return batch;
         }
         return count == 0 ? none(batch) : some(batch, kept.flip(), count, maxTimestamp);
+    }
+
+    /**
+     * As {@link #of(RecordBatch, Predicate, int)}, for a caller that has decompressed the batch already.
+     *
+     * @param kept records of the batch, in their order
+     */
+    public static RecordBatch only(RecordBatch batch, List<RawRecord> kept) {
+        if (kept.size() == batch.recordCount()) {
+            return batch;
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(
+                kept.stream().mapToInt(record -> record.bytes().remaining()).sum());
+        long maxTimestamp = Long.MIN_VALUE;
+        for (RawRecord record : kept) {
+            bytes.put(record.bytes());
+            maxTimestamp = Math.max(maxTimestamp, record.timestamp());
+        }
+        return kept.isEmpty() ? none(batch) : some(batch, bytes.flip(), kept.size(), maxTimestamp);
     }
 
     private static RecordBatch some(RecordBatch batch, ByteBuffer records, int count, long maxTimestamp) {

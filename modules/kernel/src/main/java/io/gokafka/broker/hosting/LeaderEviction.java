@@ -5,6 +5,7 @@ import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.partition.HandoverGate;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.thread.Worker;
@@ -70,8 +71,11 @@ public final class LeaderEviction implements AutoCloseable {
             if (unfit.contains(self) && successor(replica, now).isPresent() && pending.add(replica)) {
                 // Clients wait for a suspect already, so only a drain keeps the pace, and waits for a backup.
                 CompletableFuture<Void> handover = now.drained().contains(self)
-                        ? hosted.pace().submit(ChangePace.Kind.HANDOVER, () -> handOver(replica, fitness.get()))
-                        : handOver(replica, now);
+                        ? hosted.pace()
+                                .submit(
+                                        ChangePace.Kind.HANDOVER,
+                                        () -> handOver(replica, fitness.get(), HandoverGate.LONGEST_WAIT))
+                        : handOver(replica, now, Duration.ZERO);
                 var _ = handover.whenComplete((_, _) -> pending.remove(replica));
             }
         }
@@ -79,9 +83,9 @@ public final class LeaderEviction implements AutoCloseable {
     }
 
     /** The reason may have ended while the handover was queued. */
-    private CompletableFuture<Void> handOver(Replica replica, LeaderFitness fitness) {
+    private CompletableFuture<Void> handOver(Replica replica, LeaderFitness fitness, Duration wait) {
         return successor(replica, fitness)
-                .map(replica::transferLeadership)
+                .map(successor -> replica.handOver(successor, wait))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 

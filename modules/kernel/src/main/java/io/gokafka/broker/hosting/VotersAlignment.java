@@ -5,6 +5,7 @@ import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.broker.hosting.ChangePace.Kind;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.OutOfService;
+import io.gokafka.broker.partition.HandoverGate;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
@@ -131,8 +132,8 @@ final class VotersAlignment {
                                 && replica.hasFreeSpace(voter)
                                 && LeaderFitness.keepsUp(status, voter))
                         .min(Comparator.comparing(replica::isEvicted)))
-                .map(successor ->
-                        replica.transferLeadership(successor).exceptionallyCompose(_ -> removeSelf(key, change)))
+                .map(successor -> replica.handOver(successor, HandoverGate.LONGEST_WAIT)
+                        .exceptionallyCompose(_ -> removeSelf(key, change)))
                 .orElseGet(() -> removeSelf(key, change));
     }
 

@@ -5,6 +5,7 @@ import io.gokafka.api.transport.Transport;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.partition.HandoverGate;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -46,6 +47,7 @@ record GracefulStop(
                 LOG.log(Level.INFO, "handed over " + handedOver + " of this broker's " + led.size() + " leaderships");
             }
             awaitClients(deadline);
+            awaitWork(deadline);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -53,9 +55,10 @@ record GracefulStop(
 
     /** A broker without a replica goes by the metadata, and would show a partition of the stopped broker as offline. */
     private void handOver(long deadline) throws InterruptedException {
+        Duration wait = Duration.ofNanos((deadline - nanos.getAsLong()) / 2);
         List<LeadershipHandover.Group> groups = replicas.get().stream()
-                .map(replica ->
-                        new LeadershipHandover.Group(replica::status, replica::transferLeadership, replica::isEvicted))
+                .map(replica -> new LeadershipHandover.Group(
+                        replica::status, target -> replica.handOver(target, wait), replica::isEvicted))
                 .toList();
         new LeadershipHandover(self, reachable, nanos).run(groups, Duration.ofNanos(deadline - nanos.getAsLong()));
         long reportDeadline = nanos.getAsLong() + REPORT_TIMEOUT.toNanos();
@@ -82,6 +85,20 @@ record GracefulStop(
                 handOver(deadline);
                 kept = leaderships();
             }
+        }
+    }
+
+    /** Partitions without a successor finish their work too, as on a single broker. */
+    private void awaitWork(long deadline) throws InterruptedException {
+        List<HandoverGate> gates = replicas.get().stream()
+                .filter(Replica::isLeader)
+                .map(Replica::handoverGate)
+                .toList();
+        gates.forEach(HandoverGate::closeForGood);
+        long start = nanos.getAsLong();
+        long longest = Math.min(deadline - start, HandoverGate.LONGEST_WAIT.toNanos());
+        while (nanos.getAsLong() - start < longest && gates.stream().anyMatch(HandoverGate::isBusy)) {
+            Thread.sleep(PAUSE);
         }
     }
 

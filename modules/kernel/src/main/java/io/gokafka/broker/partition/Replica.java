@@ -17,6 +17,7 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.Vote;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,7 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     private final ProducerWaits waits = new ProducerWaits();
     private volatile @Nullable ReplicaGroup group;
     private volatile Role role = new Role.Follower(0, Optional.empty());
+    private final HandoverGate handoverGate = new HandoverGate(() -> role.term(), System::nanoTime);
     private volatile long commitIndex;
     private volatile UnsavedEntries unsaved = new UnsavedEntries(() -> {});
 
@@ -193,8 +195,8 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         return isLeader() && role.term() == term;
     }
 
-    /** Whether this replica leads, and has led each term from a term on. A change of voters begins a new term under the same leader. */
-    boolean hasLedSince(long term) {
+    @Override
+    public boolean hasLedSince(long term) {
         return isLeader() && led.first() <= term;
     }
 
@@ -399,6 +401,21 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         CompletableFuture<Void> transfer = open.transferLeadership(target);
         var _ = transfer.whenComplete((_, _) -> transfers.decrementAndGet());
         return transfer;
+    }
+
+    /** As {@link #transferLeadership}, for planned work: first waits at the {@link HandoverGate}, for {@code atMost} or less. */
+    public CompletableFuture<Void> handOver(BrokerId target, Duration atMost) {
+        return handoverGate.pass(atMost, () -> transferLeadership(target));
+    }
+
+    @Override
+    public boolean isReadyToHandBack() {
+        return handoverGate.mayPass(HandoverGate.LONGEST_WAIT);
+    }
+
+    @Override
+    public HandoverGate handoverGate() {
+        return handoverGate;
     }
 
     /** Whether a {@linkplain #transferLeadership transfer} is under way. */

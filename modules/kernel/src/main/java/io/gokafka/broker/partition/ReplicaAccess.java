@@ -24,6 +24,12 @@ public interface ReplicaAccess {
     /** Whether this replica leads. */
     boolean isLeader();
 
+    /** Whether this replica leads, and has led each term from a term on. A change of voters begins a new term under the same leader. */
+    boolean hasLedSince(long term);
+
+    /** Lets a feature's work end before a planned handover. */
+    HandoverGate handoverGate();
+
     /** Whether this replica leads and has committed its term's first entry. Its high watermark is then at least that of any earlier leader. */
     boolean isLeaderReady();
 

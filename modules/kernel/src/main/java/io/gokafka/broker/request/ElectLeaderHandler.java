@@ -9,6 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.partition.HandoverGate;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.PartitionLeader;
 import java.time.Duration;
@@ -90,7 +91,7 @@ final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLead
             throw notAvailable(preferred, "it is drained or suspect; 'gokafka status' says why");
         }
         try {
-            replica.get().transferLeadership(preferred).get();
+            replica.get().handOver(preferred, HandoverGate.LONGEST_WAIT).get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ConsensusException.NotLeader moved) {
                 // Leadership has just moved: whoever looks for the leader finds the next one.

@@ -7,6 +7,8 @@ import java.util.Optional;
 
 /** Periodic checks that idle groups need too: for a silent leader, and for the preferred leader. For the group's thread. */
 final class LeaderWatch {
+    private static final Duration READY_POLL = Duration.ofMillis(20);
+
     private final GroupContext context;
     private final RoleChanges roles;
     private final PlannedChanges plannedChanges;
@@ -66,7 +68,13 @@ final class LeaderWatch {
 
     private void handBack(long goal) {
         awaitsTurn = false;
-        if (mayHandBack(goal)) {
+        if (!mayHandBack(goal)) {
+            return;
+        }
+        if (!context.options().listener().isReadyToHandBack()) {
+            awaitsTurn = true;
+            context.after(READY_POLL, () -> handBack(goal));
+        } else {
             BrokerId preferred = context.logState().voters().getFirst();
             plannedChanges.transfer(preferred, context.options().health().watchHandBack(preferred));
         }

@@ -159,7 +159,8 @@ final class PlannedTerms {
                     .plus(group.shared().health().handBackTurn());
             rebalanceAt = group.now() + delay.toNanos();
         } else if (group.now() - rebalanceAt >= 0
-                && group.followers().keepsUp(log.voters().getFirst())) {
+                && group.followers().keepsUp(log.voters().getFirst())
+                && group.listener().isReadyToHandBack()) {
             rebalanceAt = 0;
             transfer(
                     log.voters().getFirst(),

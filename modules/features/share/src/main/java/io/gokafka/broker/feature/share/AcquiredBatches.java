@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.codec.BufferChannel;
@@ -13,7 +14,8 @@ import java.nio.channels.WritableByteChannel;
 import java.util.List;
 
 /**
- * The batches of a share fetch's answer, as places in the storage. So a worker that is slow to take its answer holds no heap.
+ * The batches of a share fetch's answer, as places in the storage. So a worker that is slow to take its answer holds no heap. Only the jobs
+ * of an ordered queue are in the heap.
  *
  * <p>Threading: for one thread at a time.
  */
@@ -22,7 +24,38 @@ final class AcquiredBatches implements LogSlice {
     private static final Cleaner UNCLOSED = Cleaner.create();
 
     /** Consecutive batches of one read; the position and the size are bytes. */
-    record Run(StoredBatches read, int position, int size) {}
+    record Run(Source read, int position, int size) {}
+
+    /** The bytes of one read. */
+    sealed interface Source {
+        long transferTo(long position, long count, WritableByteChannel target) throws IOException;
+
+        void close();
+    }
+
+    record InStorage(StoredBatches batches) implements Source {
+        @Override
+        public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+            return batches.transferTo(position, count, target);
+        }
+
+        @Override
+        public void close() {
+            batches.close();
+        }
+    }
+
+    record InHeap(LogSlice batch, Reservation memory) implements Source {
+        @Override
+        public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+            return batch.transferTo(position, count, target);
+        }
+
+        @Override
+        public void close() {
+            memory.close();
+        }
+    }
 
     private final List<Run> runs;
     private final int size;

@@ -37,6 +37,11 @@ final class Claim {
         return count;
     }
 
+    /** The lowest offset that may be added, because an answer's offsets ascend. */
+    long nextOffset() {
+        return acquired.isEmpty() ? 0 : acquired.getLast().lastOffset() + 1;
+    }
+
     /** How many more offsets are wanted; 0 or more. */
     long wanted() {
         return Math.max(0, limit - count);

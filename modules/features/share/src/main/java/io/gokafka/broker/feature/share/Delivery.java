@@ -1,5 +1,7 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.memory.Reservation;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.ShareFetch.Acquired;
 import io.gokafka.api.storage.LogSlice;
 import java.util.ArrayList;
@@ -46,6 +48,13 @@ final class Delivery {
         if (bytes == before) {
             read.stored().close();
         }
+    }
+
+    /** Keeps a batch in the heap. The delivery closes the reservation. */
+    void keep(RecordBatch batch, Reservation memory) {
+        bytes += batch.sizeInBytes();
+        runs.add(new AcquiredBatches.Run(
+                new AcquiredBatches.InHeap(LogSlice.of(batch.buffer()), memory), 0, batch.sizeInBytes()));
     }
 
     private void add(AcquiredBatches.Run batch) {

@@ -38,6 +38,9 @@ final class FetchAttempt {
     /** For all partitions together. */
     private static final Duration PROOF_WAIT = Duration.ofSeconds(1);
 
+    /** Locks need a synced write, which may meet a slow disk or a change of the coordinator. */
+    private static final Duration LOCKS_WAIT = Duration.ofSeconds(5);
+
     private static final long FIRST_PAUSE_NANOS = 50_000;
     private static final long LONGEST_PAUSE_NANOS = 10_000_000;
 
@@ -100,9 +103,9 @@ final class FetchAttempt {
             for (CompletableFuture<Acknowledged> each : acknowledged.values()) {
                 var _ = each.get();
             }
-            long proofDeadline = System.nanoTime() + PROOF_WAIT.toNanos();
+            long proofStart = System.nanoTime();
             for (Part part : parts) {
-                awaitProof(part, proofDeadline);
+                awaitProof(part, proofStart);
             }
             if (Thread.interrupted()) {
                 throw new InterruptedException();
@@ -251,7 +254,7 @@ final class FetchAttempt {
     /**
      * A leader that was replaced does not know it at once, and would deliver records that the new leader has finished. So records leave only after
      * a sign of leadership that is younger than the fetch. Two signs cost nothing: a record that was appended and committed during the fetch, and the
-     * fetch's own stored acknowledgements. Otherwise a majority is asked.
+     * fetch's own stored acknowledgements. Otherwise a majority is asked. An ordered queue stores its locks, which is such a sign too.
      */
     private void startProof(Part part) {
         ShareQueue queue = part.queue;
@@ -259,7 +262,9 @@ final class FetchAttempt {
             return;
         }
         CompletableFuture<Acknowledged> own = acknowledged.get(part.entry.name());
-        if (queue.hosted().reader().highWatermark() > part.logEnd) {
+        if (queue.isOrdered()) {
+            part.barrier = queue.storeLocks(part.delivery.claim());
+        } else if (queue.hosted().reader().highWatermark() > part.logEnd) {
             part.barrier = CompletableFuture.completedFuture(true);
         } else if (own == null) {
             part.barrier = barrier(queue);
@@ -279,10 +284,11 @@ final class FetchAttempt {
         }
     }
 
-    private void awaitProof(Part part, long deadline) throws InterruptedException {
+    private void awaitProof(Part part, long since) throws InterruptedException {
         if (part.barrier == null || part.queue == null) {
             return;
         }
+        long deadline = since + (part.queue.isOrdered() ? LOCKS_WAIT : PROOF_WAIT).toNanos();
         boolean isProven;
         try {
             var _ = services.kernel().caller().await(part.barrier, Duration.ofNanos(deadline - System.nanoTime()));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -41,6 +42,16 @@ final class OffsetRanges<V> {
 
     Optional<Span<V>> first() {
         return Optional.ofNullable(spans.firstEntry()).map(Map.Entry::getValue);
+    }
+
+    /** The lowest offset with a value, from an offset on. */
+    OptionalLong firstFrom(long offset) {
+        Map.Entry<Long, Span<V>> before = spans.floorEntry(offset);
+        if (before != null && before.getValue().last >= offset) {
+            return OptionalLong.of(offset);
+        }
+        Long next = spans.higherKey(offset);
+        return next == null ? OptionalLong.empty() : OptionalLong.of(next);
     }
 
     /** The parts of the spans between two offsets, in ascending order. */

@@ -61,6 +61,7 @@ final class QueueReader {
         AbortedBatches aborted = new AbortedBatches(stored.aborted());
         List<SharePartition.Batch> batches = new ArrayList<>();
         List<AcquiredBatches.Run> places = new ArrayList<>();
+        AcquiredBatches.Source source = new AcquiredBatches.InStorage(stored);
         long records = 0;
         int position = 0;
         for (RecordBatch batch : loaded.batches()) {
@@ -72,7 +73,7 @@ final class QueueReader {
                         batch.lastOffset(),
                         hasJobs && batch.recordCount() > 0,
                         hasJobs && batch.recordCount() == 0));
-                places.add(new AcquiredBatches.Run(stored, position, batch.sizeInBytes()));
+                places.add(new AcquiredBatches.Run(source, position, batch.sizeInBytes()));
                 records += Math.max(1, batch.recordCount());
             }
             position += batch.sizeInBytes();

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +28,8 @@ import java.util.function.Predicate;
  * <p>Offsets from {@code end} on are new. Each offset before {@code end} is in one place: available, paused, locked, waiting for the dead-letter
  * topic, in a {@link Change} that is not stored yet, or nowhere. An offset that is nowhere is finished. So one stuck record costs one range, however
  * many records pass it.
+ *
+ * <p>In an ordered queue no offset is new: {@link KeyOrder} withholds the offsets, and admits each job in its turn.
  */
 final class SharePartition {
     /** A batch is not acquired to its end beyond so many locks. */
@@ -146,6 +150,48 @@ final class SharePartition {
         return locks.isEmpty() && storing == 0 && skipped.isEmpty() && archiving.isEmpty();
     }
 
+    /** Whether members hold records, or changes are not stored yet. */
+    boolean isInUse() {
+        return !locks.isEmpty() || storing > 0;
+    }
+
+    /** Adds a withheld job. */
+    void admit(long offset, int deliveries, long dueNanos, Moment now) {
+        paused.add(new Transition(new Range(offset, offset, Stage.AVAILABLE, deliveries, 0), 1, dueNanos));
+        endPauses(now);
+    }
+
+    /** Finishes withheld offsets that have no job. */
+    void skipWithheld(long first, long last, boolean isExpired) {
+        skipped.put(first, last, Stage.FINISHED);
+        expired += isExpired ? last - first + 1 : 0;
+    }
+
+    /** The first available offsets from {@code from} on and below {@code readableEnd}, at most so many. */
+    NavigableSet<Long> available(long from, long readableEnd, long most) {
+        NavigableSet<Long> found = new TreeSet<>();
+        for (long next = available.firstFrom(from).orElse(readableEnd);
+                next < readableEnd && found.size() < most;
+                next = available.firstFrom(next + 1).orElse(readableEnd)) {
+            found.add(next);
+        }
+        return found;
+    }
+
+    /** The locks between two offsets, as stored pauses with the delivery count before. So any acknowledgement outranks such a pause. */
+    List<Range> locksAsPauses(long first, long last, Duration margin, Moment now) {
+        return locks.within(first, last).stream()
+                .map(span -> new Range(
+                        span.first(),
+                        span.last(),
+                        Stage.AVAILABLE,
+                        span.value().history.count - 1,
+                        now.millis
+                                + margin.plusNanos(span.value().deadline - now.nanos)
+                                        .toMillis()))
+                .toList();
+    }
+
     /** Makes the records available whose pauses are over. */
     void endPauses(Moment now) {
         while (!paused.isEmpty() && paused.element().dueNanos - now.nanos <= 0) {
@@ -196,6 +242,11 @@ final class SharePartition {
             long companions = history.count == 0 ? claim.count() - before : history.companions;
             lock(span.first(), span.last(), claim.member(), new History(history.count + 1, companions), now);
         }
+    }
+
+    /** Acquires one record, if the record is available and the claim may take it. */
+    void acquire(Claim claim, long offset, Moment now) {
+        acquire(claim, offset, List.of(new Batch(offset, offset, true)), now);
     }
 
     /** Takes the available offsets of one batch, then its new offsets. False when the claim must not go on behind the batch. */
@@ -262,7 +313,12 @@ final class SharePartition {
 
     /** Finishes the available and new offsets before the log's start. A member that holds a deleted record can still acknowledge it. */
     void skipDeleted(long logStartOffset) {
-        expired += skip(0, logStartOffset - 1);
+        skipDeleted(0, logStartOffset - 1);
+    }
+
+    /** As {@link #skipDeleted(long)}, between two offsets. */
+    void skipDeleted(long first, long last) {
+        expired += skip(first, last);
     }
 
     /** Returns how many offsets were unfinished. */

@@ -3,6 +3,7 @@ package io.gokafka.broker.feature.share;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.KeyWaits;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
@@ -13,7 +14,7 @@ import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.thread.WakeUp;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,13 +22,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One share group in one partition, for one term of this broker's leadership and one epoch of the stored state. Connects a {@link SharePartition}
  * with the log, the stored state and the fetches that wait.
  *
- * <p>Threading: safe for use by several threads. {@code lock} guards the share partition, and is never held during I/O. {@code reading} lets one
- * fetch read at a time, so that fetches do not read the same batches. Only {@link #acquire} blocks.
+ * <p>Threading: safe for use by several threads. {@code reading} lets one fetch read at a time, so that fetches do not read the same batches. Only
+ * {@link #acquire} and {@link #keyWaits} block.
  */
 final class ShareQueue {
     /** A fetch that finds only offsets without records looks at its other partitions after so many reads. */
@@ -45,9 +47,8 @@ final class ShareQueue {
     private final LocalPartition hosted;
     private final StateWriter writer;
     private final Supplier<ShareGroupConfig> config;
-    private final QueueReader reader;
-    private final SharePartition records;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ShareGroupConfig configAtLoad;
+    private final Dispatcher dispatcher;
     private final ReentrantLock reading = new ReentrantLock();
 
     /** Only the first is woken. A fetch that leaves wakes the next, so one record does not wake all workers. */
@@ -66,8 +67,10 @@ final class ShareQueue {
         this.hosted = hosted;
         this.writer = writer;
         this.config = services.configOf(key.group());
-        this.reader = new QueueReader(hosted.reader(), services.reads());
-        this.records = new SharePartition(state, services.now(config.get()));
+        this.configAtLoad = config.get();
+        this.dispatcher = configAtLoad.isOrderedByKey()
+                ? new KeyDispatcher(services, hosted, state, configAtLoad.isolation(), this::now)
+                : new OffsetDispatcher(services, hosted, state, this::now);
         this.lastUsed = services.nanos();
         this.lastWritten = lastUsed;
     }
@@ -97,32 +100,40 @@ final class ShareQueue {
 
     /** False for good once the term is over, the state was reset, or the queue was closed as idle. */
     boolean isOpen() {
-        return !closed && hosted.replica().isLeader() && hosted.replica().role().term() == term;
+        // A change of voters begins a term under the same leader. Lost locks would pause the keys of an ordered queue.
+        boolean leads = isOrdered()
+                ? hosted.replica().hasLedSince(term)
+                : hosted.replica().isLeader() && hosted.replica().role().term() == term;
+        if (!leads) {
+            closed = true;
+        }
+        return !closed;
+    }
+
+    boolean isOrdered() {
+        return configAtLoad.isOrderedByKey();
+    }
+
+    /** Whether the dispatcher does not fit the settings. Such a queue delivers nothing, and is loaded again once no record is in use. */
+    private boolean isOutdated(ShareGroupConfig present) {
+        return present.isOrderedByKey() != isOrdered()
+                || (isOrdered() && present.isolation() != configAtLoad.isolation());
     }
 
     void close() {
         closed = true;
         hosted.replica().highWatermark().forget(wakeFirst);
+        dispatcher.close();
         waiting.forEach(WakeUp::wake);
     }
 
     /** Reads the share partition under its lock. */
     <T> T look(Function<SharePartition, T> query) {
-        lock.lock();
-        try {
-            return query.apply(records);
-        } finally {
-            lock.unlock();
-        }
+        return dispatcher.records().look(query);
     }
 
     private void update(Consumer<SharePartition> action) {
-        lock.lock();
-        try {
-            action.accept(records);
-        } finally {
-            lock.unlock();
-        }
+        dispatcher.records().update(action);
     }
 
     private SharePartition.Moment now() {
@@ -136,47 +147,35 @@ final class ShareQueue {
      */
     void acquire(Delivery delivery, int maxBytes, boolean mayExceed) throws InterruptedException {
         lastUsed = services.nanos();
-        if (nextOffset(now()).isEmpty()) {
+        SharePartition.Moment now = now();
+        dispatcher.fetches(delivery.claim().member(), now);
+        if (!hasWork(now)) {
             return;
         }
         reading.lockInterruptibly();
         try {
             boolean goesOn = true;
-            for (int reads = 0; goesOn && reads < MOST_READS; reads++) {
-                // A read that finds only offsets without records is followed by a larger one.
-                int growth = delivery.isEmpty() ? reads : 0;
-                goesOn = readOnce(delivery, maxBytes - delivery.bytes(), mayExceed && delivery.isEmpty(), growth);
+            for (int round = 0; goesOn && round < MOST_READS; round++) {
+                goesOn = readOnce(delivery, maxBytes - delivery.bytes(), mayExceed && delivery.isEmpty(), round);
             }
         } finally {
             reading.unlock();
         }
+        if (isOrdered() && delivery.isEmpty()) {
+            var _ = store(partition -> partition.expire(now())); // a key goes on once its deleted job is stored
+        }
     }
 
-    private boolean readOnce(Delivery delivery, int maxBytes, boolean mayExceed, int growth) {
-        Claim claim = delivery.claim();
-        SharePartition.Moment before = now();
-        OptionalLong next =
-                claim.wanted() > 0 && (maxBytes > 0 || mayExceed) ? nextOffset(before) : OptionalLong.empty();
-        // An earlier offset may have become available meanwhile. It is left to the next fetch: an answer's offsets
-        // ascend.
-        if (next.isEmpty()
-                || (!delivery.isEmpty()
-                        && next.getAsLong() <= claim.acquired().getLast().lastOffset())) {
+    private boolean readOnce(Delivery delivery, int maxBytes, boolean mayExceed, int round) {
+        if (!isOpen() || delivery.claim().wanted() == 0 || (maxBytes <= 0 && !mayExceed)) {
             return false;
         }
-        long from = next.getAsLong();
-        long wanted = Math.min(claim.wanted(), before.config().maxRecordLocks()) << growth;
-        QueueReader.Read read;
+        long logStart = hosted.reader().logStartOffset();
         try {
-            read = reader.read(
-                    from,
-                    wanted,
-                    Math.max(0, maxBytes),
-                    mayExceed,
-                    before.config().isolation());
+            return dispatcher.acquireSome(delivery, Math.max(0, maxBytes), mayExceed, round);
         } catch (RequestException e) {
             if (e.code() == ErrorCode.OFFSET_OUT_OF_RANGE
-                    && from < hosted.reader().logStartOffset()) {
+                    && logStart < hosted.reader().logStartOffset()) {
                 return true; // deleted meanwhile
             }
             if (e.code() == ErrorCode.OVERLOADED || (e.code() == ErrorCode.STORAGE_ERROR && !delivery.isEmpty())) {
@@ -185,29 +184,25 @@ final class ShareQueue {
             }
             throw e;
         }
-        update(partition -> {
-            if (isOpen()) {
-                partition.acquire(claim, from, read.batches(), now());
-            }
-        });
-        delivery.keep(read);
-        return !read.batches().isEmpty();
     }
 
-    private OptionalLong nextOffset(SharePartition.Moment now) {
-        if (!isOpen()) {
-            return OptionalLong.empty();
+    private boolean hasWork(SharePartition.Moment now) {
+        return isOpen() && !isOutdated(now.config()) && dispatcher.hasWork(now);
+    }
+
+    /** Empty for a queue without order. May read the log once, because busy workers do not fetch. */
+    Optional<KeyWaits> keyWaits() {
+        if (isOutdated(config())) {
+            return Optional.empty();
         }
-        long start = hosted.reader().logStartOffset();
-        long end = hosted.reader().end(now.config().isolation());
-        return look(partition -> {
-            OptionalLong next = partition.nextOffset(end, now);
-            if (next.isPresent() && next.getAsLong() < start) {
-                partition.skipDeleted(start);
-                return partition.nextOffset(end, now);
+        if (reading.tryLock()) {
+            try {
+                dispatcher.readAhead();
+            } finally {
+                reading.unlock();
             }
-            return next;
-        });
+        }
+        return dispatcher.keyWaits();
     }
 
     /** How long a fetch may sleep before there is work without a wake-up, in nanoseconds; 0 when there is work now. */
@@ -222,7 +217,7 @@ final class ShareQueue {
     private long nanosUntilRecords() {
         long delayed = hosted.reader().nanosUntilDue();
         SharePartition.Moment now = now();
-        if (!isOpen() || nextOffset(now).isPresent()) {
+        if (!isOpen() || hasWork(now)) {
             return 0;
         }
         long paused = look(partition -> partition.nanosUntilDue(now));
@@ -231,12 +226,8 @@ final class ShareQueue {
 
     /** How many offsets were deleted before they were finished, even if no member has fetched since. */
     long expired() {
-        long start = hosted.reader().logStartOffset();
-        return look(partition -> {
-            partition.endPauses(now());
-            partition.skipDeleted(start);
-            return partition.expired();
-        });
+        dispatcher.skipDeleted(now());
+        return look(SharePartition::expired);
     }
 
     /** How long no member has fetched or acknowledged, in nanoseconds; 0 while a fetch waits. */
@@ -279,16 +270,37 @@ final class ShareQueue {
      */
     CompletableFuture<Boolean> acknowledge(String member, List<Acknowledgement> acknowledgements) {
         lastUsed = services.nanos();
-        CompletableFuture<Boolean> stored = store(partition -> partition.acknowledge(member, acknowledgements, now()));
+        CompletableFuture<Boolean> stored = store(
+                partition -> partition.acknowledge(member, acknowledgements, now()),
+                // Only the renewed offsets are still locked.
+                () -> acknowledgements.stream()
+                        .map(each -> new KeyLines.Run(each.firstOffset(), each.lastOffset()))
+                        .toList());
         if (stored.isDone()) {
             wakeIfWork(); // unseen records are available again without a write
         }
         return stored;
     }
 
-    /** See {@link SharePartition#releaseAll}; completes as {@link #acknowledge}. */
-    CompletableFuture<Boolean> releaseAll(String member) {
-        return store(partition -> partition.releaseAll(member, now()));
+    /** Stores the locks of a claim in an ordered queue; completes as {@link #acknowledge}. */
+    CompletableFuture<Boolean> storeLocks(Claim claim) {
+        return store(
+                partition -> partition.expire(now()),
+                () -> claim.acquired().stream()
+                        .map(each -> new KeyLines.Run(each.firstOffset(), each.lastOffset()))
+                        .toList());
+    }
+
+    /**
+     * See {@link SharePartition#releaseAll}; completes as {@link #acknowledge}.
+     *
+     * @param mayStillWork whether only the member's connection has ended. An ordered queue then keeps the locks
+     */
+    CompletableFuture<Boolean> releaseAll(String member, boolean mayStillWork) {
+        dispatcher.left(member);
+        return mayStillWork && isOrdered()
+                ? CompletableFuture.completedFuture(false)
+                : store(partition -> partition.releaseAll(member, now()));
     }
 
     /** See {@link SharePartition#archive}; completes as {@link #acknowledge}. */
@@ -304,12 +316,17 @@ final class ShareQueue {
     /** Completes when the stored state still has this queue's epoch and term. The queue is closed otherwise. */
     CompletableFuture<Boolean> verify() {
         lastUsed = services.nanos();
-        return send(look(partition -> new Storing(new SharePartition.Change(List.of()), partition)));
+        return send(look(partition -> new Storing(new SharePartition.Change(List.of()), List.of(), partition)));
     }
 
     private CompletableFuture<Boolean> store(Function<SharePartition, SharePartition.Change> decide) {
-        Storing storing = look(partition -> new Storing(decide.apply(partition), partition));
-        if (storing.change.isEmpty()) {
+        return store(decide, List::of);
+    }
+
+    private CompletableFuture<Boolean> store(
+            Function<SharePartition, SharePartition.Change> decide, Supplier<List<KeyLines.Run>> held) {
+        Storing storing = look(partition -> new Storing(decide.apply(partition), dispatcher.toStore(held), partition));
+        if (storing.write.ranges().isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
         CompletableFuture<Boolean> answer = send(storing);
@@ -327,7 +344,9 @@ final class ShareQueue {
     void tick() {
         long nanos = services.nanos();
         update(partition -> {
-            if (!isOpen() || (partition.isSettled() && nanos - lastUsed > IDLE.toNanos())) {
+            if (!isOpen()
+                    || (isOutdated(config()) && !partition.isInUse())
+                    || (partition.isSettled() && nanos - lastUsed > IDLE.toNanos())) {
                 close();
             }
         });
@@ -349,13 +368,16 @@ final class ShareQueue {
         private final Write write;
         private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
 
-        Storing(SharePartition.Change change, SharePartition partition) {
+        Storing(SharePartition.Change change, List<Range> locks, SharePartition partition) {
             this.change = change;
             this.write = new Write(
                     key,
                     epoch,
                     term,
-                    change.ranges(),
+                    locks.isEmpty()
+                            ? change.ranges()
+                            : Stream.concat(change.ranges().stream(), locks.stream())
+                                    .toList(),
                     partition.retried(),
                     partition.dead(),
                     partition.dropped(),
@@ -371,7 +393,7 @@ final class ShareQueue {
         public void settled(Outcome outcome) {
             switch (outcome) {
                 case STORED -> {
-                    update(partition -> partition.stored(change));
+                    dispatcher.stored(change);
                     answer.complete(true);
                     wakeIfWork();
                 }

@@ -222,11 +222,11 @@ final class ShareQueues {
                         services.clock().nanos()));
     }
 
-    /** Releases what a member holds in all its group's queues; completes when that is stored or has failed. */
-    CompletableFuture<Void> releaseAll(String group, String member) {
+    /** {@link ShareQueue#releaseAll} in all queues of a group; completes when that is stored or has failed. */
+    CompletableFuture<Void> releaseAll(String group, String member, boolean mayStillWork) {
         return CompletableFuture.allOf(all().stream()
                 .filter(queue -> queue.key().group().equals(group) && queue.isOpen())
-                .map(queue -> queue.releaseAll(member).exceptionally(_ -> false))
+                .map(queue -> queue.releaseAll(member, mayStillWork).exceptionally(_ -> false))
                 .toArray(CompletableFuture<?>[]::new));
     }
 

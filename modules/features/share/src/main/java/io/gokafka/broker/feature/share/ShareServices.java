@@ -44,6 +44,7 @@ final class ShareServices {
     private final ShareCoordinators calls;
     private final StateBudget stored;
     private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
+    private final OrderingMemory ordering = new OrderingMemory(MemoryAccount.HEAP);
     private volatile int maxRanges = MOST_RANGES;
 
     ShareServices(
@@ -78,6 +79,10 @@ final class ShareServices {
     /** For the batches that queues look at. Nobody holds this memory while waiting for a client. */
     MemoryBudget reads() {
         return reads;
+    }
+
+    OrderingMemory ordering() {
+        return ordering;
     }
 
     ClusterImage image() {

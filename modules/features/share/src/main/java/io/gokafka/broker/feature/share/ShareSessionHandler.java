@@ -109,13 +109,14 @@ final class ShareSessionHandler {
 
     private CompletableFuture<CloseShareSession.Result> close(CloseShareSession request, RequestContext client) {
         return sessions.closeFrom(new ShareSession.Id(request.group(), request.member()), client.remote())
-                ? queues.releaseAll(request.group(), request.member()).thenApply(_ -> new CloseShareSession.Result())
+                ? queues.releaseAll(request.group(), request.member(), true)
+                        .thenApply(_ -> new CloseShareSession.Result())
                 : CompletableFuture.completedFuture(new CloseShareSession.Result());
     }
 
     private CompletableFuture<Void> releaseIfClosed(ShareSession.Id id, int epoch) {
         return epoch == ShareFetch.CLOSE
-                ? queues.releaseAll(id.group(), id.member())
+                ? queues.releaseAll(id.group(), id.member(), false)
                 : CompletableFuture.completedFuture(null);
     }
 

@@ -1,0 +1,45 @@
+package io.gokafka.broker.feature.share;
+
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A {@link SharePartition} with its lock. The lock is never held during I/O. Safe for use by several threads. */
+final class GuardedPartition {
+    private final SharePartition records;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    GuardedPartition(SharePartition records) {
+        this.records = records;
+    }
+
+    <T> T look(Function<SharePartition, T> query) {
+        lock.lock();
+        try {
+            return query.apply(records);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void update(Consumer<SharePartition> action) {
+        lock.lock();
+        try {
+            action.accept(records);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Whether records may be {@linkplain SharePartition#isInUse in use}. Does not wait for the lock, because a Raft group's thread asks. */
+    boolean mayBeInUse() {
+        if (!lock.tryLock()) {
+            return true;
+        }
+        try {
+            return records.isInUse();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

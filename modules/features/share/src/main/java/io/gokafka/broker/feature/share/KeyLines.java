@@ -1,0 +1,128 @@
+package io.gokafka.broker.feature.share;
+
+import io.gokafka.api.request.KeyWaits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/**
+ * The unfinished jobs of a partition, in one line for each key. Only the first job of a line may be delivered. Consecutive offsets of one key take
+ * one entry, so a burst of one key needs little memory. Pure. Not thread-safe.
+ */
+final class KeyLines {
+    /** The offsets from {@code first} to {@code last}, both inclusive. */
+    record Run(long first, long last) {}
+
+    private static final class Line {
+        private final OptionalLong key;
+
+        /** The jobs behind the first job. */
+        private final Deque<Run> waiting = new ArrayDeque<>(1);
+
+        private long waitingJobs;
+
+        Line(OptionalLong key) {
+            this.key = key;
+        }
+    }
+
+    private final Map<OptionalLong, Line> byKey = new HashMap<>();
+    private final NavigableMap<Long, Line> byFirstJob = new TreeMap<>();
+    private int runs;
+
+    int lines() {
+        return byFirstJob.size();
+    }
+
+    /** The lines and their runs, as a measure of the memory. */
+    int entries() {
+        return byFirstJob.size() + runs;
+    }
+
+    /**
+     * Adds a job behind all earlier jobs, and returns whether the job is the first of its line.
+     *
+     * @param key a hash; a collision only makes two keys wait for each other. A job without a key gets a line of its own
+     */
+    boolean add(long offset, OptionalLong key) {
+        Line line = byKey.get(key);
+        if (line == null) {
+            Line added = new Line(key);
+            byFirstJob.put(offset, added);
+            if (key.isPresent()) {
+                byKey.put(key, added);
+            }
+            return true;
+        }
+        boolean continues = !line.waiting.isEmpty() && line.waiting.getLast().last == offset - 1;
+        line.waiting.add(new Run(continues ? line.waiting.removeLast().first : offset, offset));
+        line.waitingJobs++;
+        runs += continues ? 0 : 1;
+        return false;
+    }
+
+    /** Removes the first jobs of lines between two offsets, and returns the jobs that are first instead. */
+    List<Long> finish(long first, long last) {
+        Map<Long, Line> finished = byFirstJob.subMap(first, true, last, true);
+        List<Line> lines = List.copyOf(finished.values());
+        finished.clear();
+        List<Long> successors = new ArrayList<>();
+        for (Line line : lines) {
+            if (line.waiting.isEmpty()) {
+                byKey.remove(line.key);
+            } else {
+                long next = takeUpTo(line, line.waiting.getFirst().first).first;
+                byFirstJob.put(next, line);
+                successors.add(next);
+            }
+        }
+        return successors;
+    }
+
+    /** Removes and returns the waiting jobs up to {@code last}, of the lines whose first jobs lie between the two offsets. */
+    List<Run> dropWaiting(long first, long last) {
+        List<Run> dropped = new ArrayList<>();
+        for (Line line : byFirstJob.subMap(first, true, last, true).values()) {
+            while (!line.waiting.isEmpty() && line.waiting.getFirst().first <= last) {
+                dropped.add(takeUpTo(line, last));
+            }
+        }
+        return dropped;
+    }
+
+    private Run takeUpTo(Line line, long last) {
+        Run run = line.waiting.removeFirst();
+        if (run.last > last) {
+            line.waiting.addFirst(new Run(last + 1, run.last));
+        } else {
+            runs--;
+        }
+        Run taken = new Run(run.first, Math.min(run.last, last));
+        line.waitingJobs -= taken.last - taken.first + 1;
+        return taken;
+    }
+
+    /** While further jobs find no room, a key with a quarter of all entries holds up the other keys. */
+    KeyWaits waits(boolean lacksRoom) {
+        long blocked = 0;
+        long longest = 0;
+        long blocking = -1;
+        long mostRuns = 0;
+        for (Map.Entry<Long, Line> each : byFirstJob.entrySet()) {
+            Line line = each.getValue();
+            blocked += line.waitingJobs;
+            mostRuns = Math.max(mostRuns, line.waiting.size());
+            if (line.waitingJobs > longest) {
+                longest = line.waitingJobs;
+                blocking = each.getKey();
+            }
+        }
+        return new KeyWaits(blocked, longest, blocking, lacksRoom && 4 * mostRuns > entries());
+    }
+}

@@ -1,0 +1,99 @@
+package io.gokafka.broker.partition;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Lets work that only this leader can finish end before a planned handover, for a bounded time. A feature {@linkplain #add adds} its work, and begins
+ * no new work while the gate {@linkplain #isClosing is closing}. The gate opens by itself when a handover fails or is given up.
+ *
+ * <p>Threading: safe for use by several threads. No method waits.
+ */
+public final class HandoverGate {
+    /** A handover waits so long at most. */
+    public static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+
+    /** The gate stays closed so long after the last question, which is enough for the handover itself. */
+    private static final long LEASE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** A handover that fails again and again closes the gate only once in this time. */
+    private static final long PERIOD_NANOS = Duration.ofSeconds(20).toNanos();
+
+    private record Closing(long term, long since, long until) {}
+
+    private final LongSupplier term;
+    private final LongSupplier nanos;
+    private final List<BooleanSupplier> work = new CopyOnWriteArrayList<>();
+    private volatile Closing closing = new Closing(-1, 0, 0);
+    private volatile boolean isClosedForGood;
+
+    HandoverGate(LongSupplier term, LongSupplier nanos) {
+        this.term = term;
+        this.nanos = nanos;
+    }
+
+    /**
+     * Makes handovers wait for some work.
+     *
+     * @param isBusy is also asked on the Raft group's thread, and must not wait
+     */
+    public void add(BooleanSupplier isBusy) {
+        work.add(isBusy);
+    }
+
+    /** Undoes {@link #add}. */
+    public void remove(BooleanSupplier isBusy) {
+        work.remove(isBusy);
+    }
+
+    /** Whether a handover waits, or is about to happen. */
+    public boolean isClosing() {
+        Closing last = closing;
+        return isClosedForGood || (last.term == term.getAsLong() && last.until - nanos.getAsLong() > 0);
+    }
+
+    /** Closes the gate for a moment, and returns whether the handover may begin. The caller asks again soon otherwise. */
+    boolean mayPass(Duration atMost) {
+        long now = nanos.getAsLong();
+        long present = term.getAsLong();
+        Closing last = closing;
+        long since = last.term == present && now - last.since < PERIOD_NANOS ? last.since : now;
+        long longest = Math.min(atMost.toNanos(), LONGEST_WAIT.toNanos());
+        closing = new Closing(present, since, since + Math.min(now - since, longest) + LEASE_NANOS);
+        return now - since >= longest || !isBusy();
+    }
+
+    /** For the kernel, when the broker stops without a successor. */
+    public void closeForGood() {
+        isClosedForGood = true;
+    }
+
+    /** Whether some work has not ended. */
+    public boolean isBusy() {
+        return work.stream().anyMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    /** Begins a handover once it {@linkplain #mayPass may pass}, and returns its outcome. */
+    CompletableFuture<Void> pass(Duration atMost, Supplier<CompletableFuture<Void>> handover) {
+        if (mayPass(atMost)) {
+            return handover.get();
+        }
+        CompletableFuture<Boolean> passed = new CompletableFuture<>();
+        Thread.ofVirtual().name("handover-gate").start(() -> {
+            try {
+                do {
+                    Thread.sleep(10);
+                } while (!mayPass(atMost));
+                passed.complete(true);
+            } catch (InterruptedException | RuntimeException e) {
+                passed.completeExceptionally(e);
+            }
+        });
+        return passed.thenCompose(_ -> handover.get());
+    }
+}
