@@ -102,6 +102,7 @@ final class ShareKeys {
             case ASSIGNOR_OFFLOAD,
                     AUTO_OFFSET_RESET,
                     ISOLATION_LEVEL,
+                    ORDERING_MODE,
                     QUEUE_TOPICS,
                     RENEW_ENABLE,
                     DEAD_LETTER_TOPIC,
