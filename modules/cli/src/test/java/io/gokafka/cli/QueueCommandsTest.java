@@ -10,10 +10,14 @@ import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CreatePartitions;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.ShareAcknowledge;
 import io.gokafka.api.request.ShareFetch;
@@ -69,6 +73,45 @@ final class QueueCommandsTest {
                 "",
                 shell.run("groups", "alter", "w", "--config", setting + "dlq.w").err());
         assertEquals("", shell.run("groups", "alter", "w", "--config", setting).err());
+    }
+
+    @Test
+    void oldBrokersGetNoOrderedQueue() {
+        shareGroup();
+
+        Shell.Result result = shell.run("queues", "create", "w", "--ordered-by-key");
+
+        assertEquals(1, result.code());
+        assertTrue(result.err().contains("upgrade all brokers"), result.err());
+        assertEquals(List.of(), cluster.asked(CreateTopic.class));
+    }
+
+    @Test
+    void morePartitionsWarnOnlyForTheTopicOfAnOrderedQueue() {
+        shareGroup(new QueueFigures("w", "jobs", 0, 10, 1, 0, 0, 0, 0, 0, -1));
+        var ordered = new DescribeConfig.Entry(
+                "share.ordering.mode",
+                Optional.of("key"),
+                DescribeConfig.Source.GROUP,
+                DescribeConfig.Type.STRING,
+                false,
+                "");
+        cluster.withTopic("other", 1)
+                .answering(CreatePartitions.class, _ -> new CreatePartitions.Result())
+                .answering(ListConfiguredGroups.class, _ -> new ListConfiguredGroups.Result(List.of("plain", "w")))
+                .answering(
+                        DescribeConfig.class,
+                        request -> new DescribeConfig.Result(
+                                request.resource().equals(new DescribeConfig.Resource.Group("w"))
+                                        ? List.of(ordered)
+                                        : List.of()));
+
+        String warning =
+                shell.run("topics", "alter", "jobs", "--partitions", "2").err();
+
+        assertTrue(warning.matches("warning: queue w is ordered by key.*\n"), warning);
+        assertEquals(
+                "", shell.run("topics", "alter", "other", "--partitions", "2").err());
     }
 
     @Test

@@ -98,11 +98,17 @@ public final class ManifestReader {
 
     private static Manifest.Queue queue(Yaml.Entry entry) {
         Yaml queue = entry.value()
-                .only(Stream.concat(Stream.of("topic", "config"), QueueKeys.SETTINGS.keySet().stream())
+                .only(Stream.concat(
+                                Stream.of("topic", "config", QueueKeys.ORDERED_BY_KEY),
+                                QueueKeys.SETTINGS.keySet().stream())
                         .toList());
         Map<String, String> settings = new TreeMap<>();
         QueueKeys.SETTINGS.forEach((key, name) ->
                 queue.find(key).ifPresent(value -> settings.put(name, groupValue(name, value))));
+        queue.find(QueueKeys.ORDERED_BY_KEY)
+                .map(value -> Boolean.parseBoolean(value.oneOf("true", "false")))
+                .ifPresent(isOrdered ->
+                        settings.put(QueueKeys.ORDERING, isOrdered ? QueueKeys.BY_KEY : QueueKeys.UNORDERED));
         for (Yaml.Entry setting : queue.section("config").entries()) {
             if (setting.key().equals(QueueKeys.TOPICS)
                     || settings.put(setting.key(), groupValue(setting.key(), setting.value())) != null) {

@@ -93,6 +93,10 @@ public final class ManifestWriter {
         Map<String, String> settings = new TreeMap<>(queue.settings());
         settings.replaceAll(ManifestWriter::withUnit);
         QueueKeys.SETTINGS.forEach((key, name) -> fields.computeIfAbsent(key, _ -> settings.remove(name)));
+        if (settings.remove(QueueKeys.ORDERING, QueueKeys.BY_KEY)
+                || settings.remove(QueueKeys.ORDERING, QueueKeys.UNORDERED)) {
+            fields.put(QueueKeys.ORDERED_BY_KEY, QueueKeys.isOrdered(queue.settings()));
+        }
         fields.put("config", settings);
         return fields;
     }

@@ -16,6 +16,15 @@ public final class QueueKeys {
     /** The setting behind the key {@code topic}. */
     public static final String TOPICS = "share.queue.topics";
 
+    /** The setting behind the key {@code ordered-by-key}. */
+    public static final String ORDERING = "share.ordering.mode";
+
+    /** The value of {@link #ORDERING} for a queue that is ordered by key. */
+    public static final String BY_KEY = "key";
+
+    static final String UNORDERED = "none";
+    static final String ORDERED_BY_KEY = "ordered-by-key";
+
     /** By key. */
     static final SortedMap<String, String> SETTINGS = new TreeMap<>(Map.of(
             "attempts",
@@ -28,6 +37,11 @@ public final class QueueKeys {
             DeadLetter.TOPIC_SETTING));
 
     private QueueKeys() {}
+
+    /** Whether a group with these settings keeps the order of each key. */
+    public static boolean isOrdered(Map<String, String> settings) {
+        return settings.getOrDefault(ORDERING, UNORDERED).strip().equals(BY_KEY);
+    }
 
     /** The topics that a group's settings list. */
     public static List<String> topicsIn(Map<String, String> settings) {

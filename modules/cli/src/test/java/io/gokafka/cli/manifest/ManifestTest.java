@@ -66,6 +66,19 @@ final class ManifestTest {
     }
 
     @Test
+    void theOrderingOfAQueueHasAShortKey() throws IOException {
+        Manifest both = read("queues: {a: {ordered-by-key: true}, b: {ordered-by-key: false}}");
+
+        assertEquals(
+                read("queues: {a: {config: {share.ordering.mode: key}}, b: {config: {share.ordering.mode: none}}}"),
+                both);
+        assertEquals(
+                "queues:\n  a:\n    ordered-by-key: true\n  b:\n    ordered-by-key: false\n",
+                ManifestWriter.write(both));
+        assertTrue(refusal("queues: {a: {ordered-by-key: key}}").contains("allowed are true, false"));
+    }
+
+    @Test
     void whatIsWrittenIsReadBack() throws IOException {
         String written = ManifestWriter.write(read(CLEAN));
         assertTrue(written.contains("\"007\":") && written.contains("\"no\":"), written);

@@ -51,6 +51,7 @@ final class GroupConfigDecisions {
         }
         rules.removeOrphans(configs);
         rules.check(configs);
+        rules.checkChange(before, configs);
         if (before.isEmpty() && !configs.isEmpty()) {
             checkRoom(all, group, fair);
         }

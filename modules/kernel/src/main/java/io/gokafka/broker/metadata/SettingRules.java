@@ -11,6 +11,9 @@ public interface SettingRules {
     /** Throws {@link RequestException} with {@code INVALID_CONFIG} when a value is not allowed, alone or beside the other values. */
     void check(Map<String, String> settings);
 
+    /** Throws {@link RequestException} when the stored settings may not be replaced by these valid settings. */
+    default void checkChange(Map<String, String> before, Map<String, String> after) {}
+
     /** Removes the settings that have no meaning without others. */
     default void removeOrphans(Map<String, String> settings) {}
 }

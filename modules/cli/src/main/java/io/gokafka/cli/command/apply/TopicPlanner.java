@@ -11,6 +11,7 @@ import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.admin.SettingValues;
 import io.gokafka.broker.admin.SettingsPreview;
 import io.gokafka.broker.topic.TopicSetting;
+import io.gokafka.cli.command.shared.OrderWarnings;
 import io.gokafka.cli.command.topics.TopicViews;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.Place;
@@ -89,6 +90,9 @@ record TopicPlanner(PlanContext context) {
                 wanted.partitions().filter(count -> count > now.partitions().size());
         if (changes.isEmpty() && more.isEmpty()) {
             return Optional.empty();
+        }
+        if (more.isPresent()) {
+            new OrderWarnings(context.client()).ofAddedPartitions(now.name()).forEach(context.remarks()::warn);
         }
         return Optional.of(context.validated(cluster -> alter(cluster, wanted.place(), now, changes, more)));
     }

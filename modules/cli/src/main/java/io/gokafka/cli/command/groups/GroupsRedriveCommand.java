@@ -4,6 +4,7 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OrderWarnings;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
@@ -61,6 +62,11 @@ public final class GroupsRedriveCommand extends ClientCommand {
         Redrive.Result result;
         try (GokafkaClient client = connection.connect(invocation, Duration.ofSeconds(30))) {
             result = client.queues().redrive(redrive);
+            if (result.sent() > 0) {
+                new OrderWarnings(client)
+                        .ofRedrive(group)
+                        .forEach(warning -> invocation.err().println("warning: " + warning));
+            }
         } catch (ProducerFencedException e) {
             throw CliException.failed("another redrive of group '" + group + "' has begun, and goes on instead", e);
         } catch (TransactionAbortedException e) {

@@ -101,6 +101,12 @@ public final class QueueSetup {
                     "'" + Texts.printable(group) + "' is a consumer group; choose another name for the queue");
         }
         List<DescribeConfig.Entry> before = client.groups().settings(group);
+        // An earlier version would only call the setting unknown.
+        if (given.containsKey(QueueKeys.ORDERING) && !valuesOf(before).containsKey(QueueKeys.ORDERING)) {
+            throw CliException.failed(
+                    "queues that are ordered by key need feature level 18: upgrade all brokers, then try again."
+                            + " If hold-feature-level is set, also run 'gokafka brokers raise-level'");
+        }
         SequencedSet<String> topics = type.isEmpty() ? new LinkedHashSet<>() : topicsOf(valuesOf(before));
         String topic = TargetOptions.checkedTopic(named.orElse(topics.isEmpty() ? group : topics.getFirst()));
         if (!topics.contains(topic)) {

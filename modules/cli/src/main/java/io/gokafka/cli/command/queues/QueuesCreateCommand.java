@@ -21,11 +21,14 @@ import org.jspecify.annotations.Nullable;
 @Declaration(
         arguments = "NAME",
         summary = "make a work queue with retries and dead letters",
-        examples = "gokafka queues create mailer --topic mails --attempts 8 --pause 5s",
+        examples = {
+            "gokafka queues create mailer --topic mails --attempts 8 --pause 5s",
+            "gokafka queues create billing --ordered-by-key"
+        },
         details = """
                 The command may be repeated, also while [the queue's](docs/guides/queues.md#a-first-queue) workers run.
                 A group keeps its position, and the settings that no flag names. By default, the brokers allow 2 to 10
-                attempts.
+                attempts. A queue becomes [ordered by key](docs/guides/queues.md#keep-the-order-of-each-key) only while it has no workers.
                 """)
 public final class QueuesCreateCommand extends ClientCommand {
     @Parameter(
@@ -71,6 +74,12 @@ public final class QueuesCreateCommand extends ClientCommand {
             description = "The topic for dead jobs; created if it is missing (default dlq.NAME)")
     private @Nullable String deadLetterTopic;
 
+    @Parameter(
+            names = "--ordered-by-key",
+            order = 7,
+            description = "Deliver a job only after the earlier jobs of its key are finished or dead")
+    private boolean isOrdered;
+
     @Override
     public ExitCode run(Invocation invocation) {
         String name = invocation.plain().last("NAME");
@@ -83,6 +92,9 @@ public final class QueuesCreateCommand extends ClientCommand {
         Optional.ofNullable(maxPause).ifPresent(time -> given.put(QueueKeys.MAX_PAUSE, millis("--max-pause", time)));
         Optional.ofNullable(deadLetterTopic)
                 .ifPresent(letters -> given.put(DeadLetter.TOPIC_SETTING, TargetOptions.checkedTopic(letters)));
+        if (isOrdered) {
+            given.put(QueueKeys.ORDERING, QueueKeys.BY_KEY);
+        }
         try (GokafkaClient client = connection.connect(invocation, Duration.ofSeconds(30))) {
             QueueSetup.Result queue = new QueueSetup(client, name)
                     .run(Optional.ofNullable(topic), Optional.ofNullable(partitions), given);
@@ -99,6 +111,8 @@ public final class QueuesCreateCommand extends ClientCommand {
                             .field("attempts", queue.number(QueueKeys.ATTEMPTS))
                             .field("pauseMs", queue.number(QueueKeys.PAUSE))
                             .field("maxPauseMs", queue.number(QueueKeys.MAX_PAUSE))
+                            .name("orderedByKey")
+                            .value(QueueKeys.isOrdered(queue.settings()))
                             .endObject());
         }
         return ExitCode.OK;
@@ -116,7 +130,8 @@ public final class QueuesCreateCommand extends ClientCommand {
 
     private static String text(String name, QueueSetup.Result queue) {
         return (queue.isNew() ? "created queue " + Texts.printable(name) : "queue " + Texts.printable(name) + " exists")
-                + " on topic " + queue.topic() + ": " + queue.number(QueueKeys.ATTEMPTS)
+                + " on topic " + queue.topic() + ": "
+                + (QueueKeys.isOrdered(queue.settings()) ? "ordered by key, " : "") + queue.number(QueueKeys.ATTEMPTS)
                 + " attempts, pauses from " + Quantities.durationText(Duration.ofMillis(queue.number(QueueKeys.PAUSE)))
                 + " up to " + Quantities.durationText(Duration.ofMillis(queue.number(QueueKeys.MAX_PAUSE)))
                 + ", dead letters in " + queue.setting(DeadLetter.TOPIC_SETTING);

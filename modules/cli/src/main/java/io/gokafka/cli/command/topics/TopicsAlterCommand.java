@@ -19,6 +19,7 @@ import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Confirmation;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.OrderWarnings;
 import io.gokafka.cli.command.shared.PreviewViews;
 import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.CliException;
@@ -138,6 +139,11 @@ public final class TopicsAlterCommand extends ClientCommand {
                     + now.map(topic -> topic.partitions().size() + " -> ").orElse("") + partitions);
             if (checksAll) {
                 var _ = cluster.validate(new CreatePartitions(name, partitions, List.of(), true));
+            }
+            if (now.isPresent() && now.get().partitions().size() < partitions) {
+                new OrderWarnings(client)
+                        .ofAddedPartitions(name)
+                        .forEach(warning -> invocation.err().println("warning: " + warning));
             }
         }
         if (factor != null) {

@@ -41,7 +41,7 @@ final class GroupConfigDecisionsTest {
         return GroupConfigDecisions.alter(
                 state,
                 new AlterGroupConfig(group, List.of(changes), false, false),
-                new GroupConfigRules(ConsumerTimes.defaults(), ShareSettings.defaults(), FeatureLevel.NEWEST),
+                new GroupConfigRules(ConsumerTimes.defaults(), ShareSettings.defaults(), FeatureLevel.NEWEST, false),
                 FairShare.NONE);
     }
 

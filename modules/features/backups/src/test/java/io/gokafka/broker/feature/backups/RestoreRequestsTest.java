@@ -8,6 +8,8 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.record.RecordBatches;
 import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CancelRestore;
 import io.gokafka.api.request.CheckRestore;
 import io.gokafka.api.request.CommitOffsets;
@@ -251,6 +253,25 @@ final class RestoreRequestsTest {
         return cluster().retry(new ListSchemas(subject, false, false, Optional.empty())).entries().stream()
                 .map(entry -> entry.version().id())
                 .toList();
+    }
+
+    @Test
+    void aQueueStaysOrderedByKey() throws IOException {
+        startWithTopic(Map.of());
+        put("a");
+        var ordered =
+                new AlterTopicConfig.Change("share.ordering.mode", AlterTopicConfig.Operation.SET, Optional.of("key"));
+        cluster().retry(new AlterGroupConfig("billing", List.of(ordered), false, false));
+        var _ = backUp();
+        clusters.removeLast().close();
+        start("new", "next");
+
+        String notes = restore(request(false, false));
+
+        assertEquals(
+                Map.of(ordered.name(), "key"),
+                cluster().context().kernel().metadata().image().groupConfigs().get("billing"),
+                notes);
     }
 
     @Test

@@ -6,8 +6,10 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeConfig.Fallback;
 import io.gokafka.api.request.DescribeConfig.Resource;
 import io.gokafka.api.request.DescribeConfig.Source;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.feature.contract.ShareSettings;
@@ -31,15 +33,22 @@ final class GroupConfigHandlers {
     private final MetadataAccess metadata;
     private final MetadataLeader leader;
     private final Authorizer authorizer;
+    private final OrderingChanges ordering;
     private final Settings settings;
     private final ConsumerTimes times;
     private final ShareSettings share;
     private final ShareSettings shareDefaults = ShareSettings.defaults();
 
-    GroupConfigHandlers(MetadataAccess metadata, MetadataLeader leader, Authorizer authorizer, Settings settings) {
+    GroupConfigHandlers(
+            MetadataAccess metadata,
+            MetadataLeader leader,
+            Authorizer authorizer,
+            OrderingChanges ordering,
+            Settings settings) {
         this.metadata = metadata;
         this.leader = leader;
         this.authorizer = authorizer;
+        this.ordering = ordering;
         this.settings = settings;
         this.times = ConsumerTimes.from(settings);
         this.share = ShareSettings.from(settings);
@@ -88,21 +97,37 @@ final class GroupConfigHandlers {
     private AlterGroupConfig.Result alter(AlterGroupConfig request, RequestContext context)
             throws InterruptedException {
         metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "settings of consumer groups");
+        boolean isPassedOn = leader.isBroker(context);
+        if (OrderingChanges.isStep(request)) {
+            if (!isPassedOn) {
+                throw new RequestException(
+                        ErrorCode.INVALID_CONFIG, "only brokers name the steps of a change of the ordering mode");
+            }
+            return ordering.runStep(request, context);
+        }
         AlterGroupConfig owned = new DeadLetterGrant(
                         authorizer, metadata.image().level())
                 .withOwner(request, metadata.image().groupConfigs().getOrDefault(request.group(), Map.of()), context);
-        AlterGroupConfig.Result altered = leader.apply(
-                owned,
-                () -> metadata.alterConfig(
-                        owned,
-                        new GroupConfigRules(times, share, metadata.image().level())),
-                context);
+        if (isPassedOn) {
+            store(owned, context);
+        } else {
+            ordering.write(owned, ordinary -> store(ordinary, context));
+        }
         if (!request.validateOnly()) {
             ConfigAlteration.awaitSeen(
                     metadata,
                     request.changes(),
                     image -> Optional.of(image.groupConfigs().getOrDefault(request.group(), Map.of())));
         }
-        return altered;
+        return new AlterGroupConfig.Result();
+    }
+
+    private void store(AlterGroupConfig request, RequestContext context) throws InterruptedException {
+        var _ = leader.apply(
+                request,
+                () -> metadata.alterConfig(
+                        request,
+                        new GroupConfigRules(times, share, metadata.image().level(), false)),
+                context);
     }
 }

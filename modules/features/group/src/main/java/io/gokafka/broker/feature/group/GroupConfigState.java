@@ -4,6 +4,7 @@ import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
@@ -33,8 +34,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Exports and imports the settings of single groups. A setting that an operator has made here stays. */
-record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSettings share)
+record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, ConsumerTimes times, ShareSettings share)
         implements PortableState<GroupConfigs> {
+    private static final String MODE = ShareGroupSetting.ORDERING_MODE.key();
+
     /** A setting of dead letters changes only together with its owner. */
     private record Value(String text, Optional<String> owner) {}
 
@@ -75,12 +78,31 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
     @Override
     public ImportReport importFrom(String group, GroupConfigs state, ImportTerms terms) throws InterruptedException {
         GroupConfigRules rules =
-                new GroupConfigRules(times, share, cluster.image().level());
+                new GroupConfigRules(times, share, cluster.image().level(), false);
         List<Finding> findings = new ArrayList<>();
         Map<String, Value> here = values(stored(group));
         Map<String, Value> there = values(state.settings());
         int entries = there.size();
         leaveOut(group, there, here, terms, rules, findings);
+        try {
+            findings.addAll(follow(group, there, here, terms, rules));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.GROUP_NOT_EMPTY) {
+                throw e;
+            }
+            // Workers here keep the ordering mode from changing. The other settings still follow.
+            there.remove(MODE);
+            here.remove(MODE);
+            findings.add(notCopied(MODE, group, e.failure().message()));
+            findings.addAll(follow(group, there, here, terms, rules));
+        }
+        return new ImportReport(entries, findings);
+    }
+
+    private List<Finding> follow(
+            String group, Map<String, Value> there, Map<String, Value> here, ImportTerms terms, GroupConfigRules rules)
+            throws InterruptedException {
+        List<Finding> findings = new ArrayList<>();
         MarkedChanges<String, Value> changes = MarkedChanges.of(
                 there, here, terms.marks().all(), terms.overwrites(), (name, value) -> mark(group, name, value));
         changes.kept().stream()
@@ -97,7 +119,7 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
         } else {
             changes.apply(terms.marks(), () -> write(group, changes, rules, terms.importer()));
         }
-        return new ImportReport(entries, findings);
+        return findings;
     }
 
     /** Removes the settings that this cluster cannot take. An operator's setting of the same name then counts as equal. */
@@ -109,11 +131,18 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
             GroupConfigRules rules,
             List<Finding> findings) {
         for (String name : List.copyOf(there.keySet())) {
-            if (refusal(() -> rules.checkName(name)).isPresent()) {
+            refusal(() -> rules.checkName(name)).ifPresent(reason -> {
+                boolean losesOrder = name.equals(MODE)
+                        && texts(there).getOrDefault(MODE, "").strip().equals("key");
                 there.remove(name);
-                findings.add(Finding.of(
-                        Finding.Kind.NOTE, "Settings of groups that gokafka lacks are left out", of(name, group)));
-            }
+                findings.add(
+                        losesOrder
+                                ? notCopied(name, group, reason)
+                                : Finding.of(
+                                        Finding.Kind.NOTE,
+                                        "Settings of groups that gokafka lacks are left out",
+                                        of(name, group)));
+            });
         }
         Map<String, String> why = refusals(texts(there), rules);
         // Else a user of the source could have the brokers here write into any topic.
@@ -125,12 +154,16 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
             there.remove(name);
             Value own = here.remove(name);
             if (own == null || terms.marks().all().contains(mark(group, name, own))) {
-                findings.add(Finding.of(
-                        Finding.Kind.MISSING,
-                        "Settings of groups are not copied. Make them here by 'gokafka groups alter'",
-                        of(name, group) + " (" + reason + ")"));
+                findings.add(notCopied(name, group, reason));
             }
         });
+    }
+
+    private static Finding notCopied(String name, String group, String reason) {
+        return Finding.of(
+                Finding.Kind.MISSING,
+                "Settings of groups are not copied. Make them here by 'gokafka groups alter'",
+                of(name, group) + " (" + reason + ")");
     }
 
     /** By name, why a value is refused. Some values are allowed only beside others, so the whole is tried first. */
@@ -165,7 +198,9 @@ record GroupConfigState(ClusterCaller cluster, ConsumerTimes times, ShareSetting
             ownerKey(name).ifPresent(key -> all.add(change(key, value.flatMap(Value::owner))));
         });
         AlterGroupConfig request = new AlterGroupConfig(group, all, false, false);
-        var _ = cluster.committed(cluster.kernel().metadata().alterConfig(request, rules));
+        ordering.write(
+                request,
+                ordinary -> cluster.committed(cluster.kernel().metadata().alterConfig(ordinary, rules)));
         cluster.audit(
                 importer, Right.group(Operation.ALTER_CONFIGS, group), AlterGroupConfig.class, GroupAudit.of(request));
     }

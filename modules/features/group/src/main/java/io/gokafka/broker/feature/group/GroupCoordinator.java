@@ -222,6 +222,10 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return ERRORS.translate(() -> shares.whileEmpty(group, create, operation));
     }
 
+    <T> CompletableFuture<T> changeOrdering(String group, Supplier<CompletableFuture<T>> change) {
+        return ERRORS.translate(() -> shares.changeOrdering(group, change));
+    }
+
     CompletableFuture<Void> createShareGroup(String group, RequestContext caller, Runnable beforeCreation) {
         return ERRORS.translate(() -> shares.create(group, caller, beforeCreation));
     }

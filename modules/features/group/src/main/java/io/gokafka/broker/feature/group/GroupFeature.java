@@ -120,8 +120,10 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         RepeatedOffsets repeated = new RepeatedOffsets(kernel.hosted(), clock);
         context.addJob(Worker.of(
                 "repeated-offsets", RepeatedOffsets.INTERVAL, () -> repeated.afterTruncations(coordinators.leading())));
+        OrderingChanges ordering = new OrderingChanges(
+                kernel.caller(), shares, ConsumerTimes.from(settings), ShareSettings.from(settings));
         new GroupConfigHandlers(
-                        kernel.metadata(), kernel.leader(), kernel.security().authorizer(), settings)
+                        kernel.metadata(), kernel.leader(), kernel.security().authorizer(), ordering, settings)
                 .addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
@@ -132,7 +134,8 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
                 .add(new OffsetState(
                         cluster, coordinators, PortableStates.of(context).gate(), recovered, budget, clock.wall()));
         PortableStates.of(context)
-                .add(new GroupConfigState(cluster, ConsumerTimes.from(settings), ShareSettings.from(settings)));
+                .add(new GroupConfigState(
+                        cluster, ordering, ConsumerTimes.from(settings), ShareSettings.from(settings)));
         context.provide(GroupUsage.class, new Usage(coordinators, services.timeouts()));
     }
 

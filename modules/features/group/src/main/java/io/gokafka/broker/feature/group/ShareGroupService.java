@@ -73,6 +73,11 @@ final class ShareGroupService implements ShareGroups {
                 .heartbeat(request, caller, () -> admit.accept(request.group(), caller));
     }
 
+    /** Runs the change unless the group has workers, and keeps workers out meanwhile. */
+    <T> CompletableFuture<T> changeOrdering(String group, Supplier<CompletableFuture<T>> change) {
+        return ask(group, coordinator -> coordinator.changeOrdering(group, change));
+    }
+
     /** Deletes a group of any type. */
     CompletableFuture<DeleteGroup.Result> delete(DeleteGroup request) {
         return ask(request.group(), coordinator -> coordinator.delete(request, deleteState));

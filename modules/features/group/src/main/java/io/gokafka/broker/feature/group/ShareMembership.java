@@ -168,9 +168,31 @@ final class ShareMembership {
     /** Runs an operation on a group without members, and refuses new members until the operation has ended. */
     <T> CompletableFuture<T> whileEmpty(String name, boolean create, Supplier<CompletableFuture<T>> operation) {
         level.get().require(FeatureLevel.QUEUES, "share groups");
+        return whileClosed(name, group -> create && !group.isShare() ? creation(group) : checkEmpty(group), operation);
+    }
+
+    /** As {@link #whileEmpty}, for a change of the ordering mode. The group need not exist, and is not created. */
+    <T> CompletableFuture<T> changeOrdering(String name, Supplier<CompletableFuture<T>> change) {
+        return whileClosed(name, this::checkNoWorkers, change);
+    }
+
+    private Outcome<Boolean> checkNoWorkers(Group group) {
+        int workers = group.shareMembers().size();
+        if (workers > 0) {
+            throw new RequestException(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    "share.ordering.mode cannot change while workers are connected, and share group " + group.name()
+                            + " has " + workers + ": stop the workers first. A worker that has crashed counts for "
+                            + configs.apply(group.name()).sessionTimeout().toSeconds() + " s");
+        }
+        return Outcome.unchanged(true);
+    }
+
+    private <T> CompletableFuture<T> whileClosed(
+            String name, Function<Group, Outcome<Boolean>> check, Supplier<CompletableFuture<T>> operation) {
         Limits.checkGroup(name);
         closed.merge(name, 1, Integer::sum);
-        return writer.decide(name, group -> create && !group.isShare() ? creation(group) : checkEmpty(group))
+        return writer.decide(name, check)
                 .thenCompose(_ -> operation.get())
                 .whenComplete((_, _) -> closed.computeIfPresent(name, (_, count) -> count == 1 ? null : count - 1));
     }
@@ -204,7 +226,8 @@ final class ShareMembership {
         if (closed.containsKey(group.name()) && !group.shareMembers().containsKey(member)) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
-                    "the offsets of share group " + group.name() + " are being reset or deleted: try again");
+                    "the offsets or the ordering mode of share group " + group.name()
+                            + " are being changed: try again");
         }
         if (!group.isShare()) {
             beforeCreation.run();

@@ -17,12 +17,20 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.BrokerWorld;
+import io.gokafka.broker.feature.contract.GroupConfigs;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.transfer.Finding;
+import io.gokafka.broker.transfer.ImportReport;
+import io.gokafka.broker.transfer.ImportTerms;
+import io.gokafka.broker.transfer.Marks;
+import io.gokafka.broker.transfer.PortableStates;
 import io.gokafka.tck.consensus.Await;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +96,30 @@ final class GroupConfigHandlersTest {
                 ShareSettings.defaults()
                         .configOf(world.metadata.image(), "workers")
                         .autoOffsetReset());
+    }
+
+    @Test
+    void aClusterWithOldBrokersRefusesTheOrderingAndAnImportReportsTheLoss() throws InterruptedException {
+        Await.result(world.metadata.raiseLevel(
+                FeatureLevel.used(17), world.metadata.image().brokers()));
+        Change ordered = new Change("share.ordering.mode", Operation.SET, Optional.of("key"));
+
+        Throwable refusal = Await.failure(world.send(new AlterGroupConfig("workers", List.of(ordered), false, false)));
+        assertTrue(refusal.toString().contains("ordered by key need feature level 18"), refusal::toString);
+        assertEquals(List.of(), configured());
+
+        ImportReport report = PortableStates.of(world.features)
+                .find(GroupConfigs.class)
+                .orElseThrow()
+                .importFrom(
+                        "workers",
+                        new GroupConfigs(Map.of(ordered.name(), "key", SESSION, "50000")),
+                        new ImportTerms("link old", Map.of(), _ -> true, Set.of(), Marks.NONE, false, 1, 1, false));
+        assertEquals(
+                List.of(Finding.Kind.MISSING),
+                report.findings().stream().map(Finding::kind).toList());
+        assertEquals(
+                Map.of(SESSION, "50000"), world.metadata.image().groupConfigs().get("workers"));
     }
 
     @Test

@@ -185,6 +185,21 @@ final class ShareMembershipTest {
     }
 
     @Test
+    void aChangeOfTheOrderingCreatesNoGroupAndNobodyJoinsUntilItEnds() {
+        CompletableFuture<String> change = new CompletableFuture<>();
+        var answer = world.coordinator().changeOrdering(GROUP, () -> change);
+        failure(ErrorCode.UNKNOWN_GROUP, world.coordinator().requireShareGroup(GROUP));
+        failure(ErrorCode.OVERLOADED, send("a", ShareGroupHeartbeat.JOIN, "jobs"));
+
+        change.complete("done");
+        assertEquals("done", result(answer));
+
+        var joining = send("a", ShareGroupHeartbeat.JOIN, "jobs");
+        failure(ErrorCode.GROUP_NOT_EMPTY, world.coordinator().changeOrdering(GROUP, () -> change));
+        assertTrue(result(joining).memberEpoch() > 0);
+    }
+
+    @Test
     void aGroupIsDeletedOnlyWithoutMembersAndAfterItsState() {
         DeleteGroup request = new DeleteGroup(GROUP);
         join("a");

@@ -23,6 +23,7 @@ import io.gokafka.api.request.PauseLink;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.ResumeLink;
+import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.fake.TestBatches;
@@ -160,6 +161,39 @@ final class LinkGroupsTest {
                     () -> configured(cluster).isEmpty()
                             && cluster.retry(new ListGroups()).groups().isEmpty());
         }
+    }
+
+    @Test
+    void theOrderingModeFollowsOnceTheQueueHasNoWorkersHere() {
+        try (WholeBrokers cluster = new WholeBrokers(folder).startCluster(1, FAST_ROUNDS)) {
+            InMemorySource source = link(cluster);
+            cluster.retry(new FindCoordinator("mailer"));
+            heartbeat(cluster, ShareGroupHeartbeat.JOIN);
+            Map<String, String> settings = Map.of(LIMIT, "3", "share.ordering.mode", "key");
+            source.configureGroup("mailer", settings);
+
+            awaitSettings(cluster, Map.of(LIMIT, "3"));
+            assertContains("share.ordering.mode of mailer", verify(cluster).missing());
+
+            heartbeat(cluster, ShareGroupHeartbeat.LEAVE);
+            awaitSettings(cluster, settings);
+        }
+    }
+
+    private static void heartbeat(WholeBrokers cluster, int epoch) {
+        cluster.retry(
+                new ShareGroupHeartbeat("mailer", "ann", epoch, Optional.of(List.of(FIRST.topic())), Optional.empty()));
+    }
+
+    private static void awaitSettings(WholeBrokers cluster, Map<String, String> settings) {
+        Await.until(
+                "the queue has " + settings,
+                () -> settings.equals(cluster.context()
+                        .kernel()
+                        .metadata()
+                        .image()
+                        .groupConfigs()
+                        .get("mailer")));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.gokafka.broker.feature.group.config;
 
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
@@ -15,13 +17,19 @@ import java.util.Optional;
  * @param times the broker's defaults and bounds for consumer groups
  * @param share the same for share groups
  * @param level the cluster's feature level
+ * @param isGroupClosed whether the group's coordinator has found no workers, and keeps workers out until the change is stored
  */
-public record GroupConfigRules(ConsumerTimes times, ShareSettings share, FeatureLevel level) implements SettingRules {
+public record GroupConfigRules(ConsumerTimes times, ShareSettings share, FeatureLevel level, boolean isGroupClosed)
+        implements SettingRules {
     @Override
     public void checkName(String name) {
         Optional<ShareGroupSetting> ofShares = ShareGroupSetting.find(name);
         if (ofShares.isPresent()) {
-            level.require(ofShares.get().needs(), "settings of share groups");
+            level.require(
+                    ofShares.get().needs(),
+                    ofShares.get() == ShareGroupSetting.ORDERING_MODE
+                            ? "queues that are ordered by key"
+                            : "settings of share groups");
         } else if (DeadLetterOwner.isKey(name)) {
             level.require(FeatureLevel.BROKER_CONFIGS, "owners of dead letters");
         } else {
@@ -33,6 +41,17 @@ public record GroupConfigRules(ConsumerTimes times, ShareSettings share, Feature
     public void check(Map<String, String> settings) {
         GroupConfig.check(settings, times);
         share.check(settings);
+    }
+
+    /** Throws {@code NOT_COORDINATOR} for a change of the ordering mode that has not come through the group's coordinator. */
+    @Override
+    public void checkChange(Map<String, String> before, Map<String, String> after) {
+        if (!isGroupClosed
+                && share.configOf(before).isOrderedByKey()
+                        != share.configOf(after).isOrderedByKey()) {
+            throw new RequestException(
+                    ErrorCode.NOT_COORDINATOR, "only the group's coordinator changes the ordering mode");
+        }
     }
 
     @Override

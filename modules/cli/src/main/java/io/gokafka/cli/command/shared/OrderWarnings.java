@@ -1,0 +1,89 @@
+package io.gokafka.cli.command.shared;
+
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.ListConfiguredGroups;
+import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.admin.ClusterAccess;
+import io.gokafka.cli.manifest.QueueKeys;
+import io.gokafka.cli.text.Texts;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.OperationTimeoutException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Warnings of changes that break the order of a queue's keys. Queues that the user may not see are left out, and no failed look-up fails a command. */
+public record OrderWarnings(GokafkaClient client) {
+    /** One warning for each ordered queue of a topic that gets more partitions. */
+    public List<String> ofAddedPartitions(String topic) {
+        return lookUp(() ->
+                ClusterAccess.each(groups(), group -> lookUp(() -> ofAddedPartitions(topic, group))).stream()
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList());
+    }
+
+    private List<String> ofAddedPartitions(String topic, String group) {
+        Map<String, String> settings = settingsOf(group);
+        boolean isAffected = QueueKeys.isOrdered(settings)
+                && (QueueKeys.topicsIn(settings).contains(topic)
+                        || client.queues().figures(group).stream()
+                                .anyMatch(each -> each.topic().equals(topic)));
+        return isAffected
+                ? List.of(
+                        "queue " + Texts.printable(group)
+                                + " is ordered by key, and more partitions move keys of topic " + topic
+                                + ": a moved key's new jobs can pass its earlier jobs. Pause the producers until the earlier jobs are finished")
+                : List.of();
+    }
+
+    /** A warning if the queue whose dead letters are sent back is ordered. */
+    public List<String> ofRedrive(String group) {
+        return lookUp(() -> QueueKeys.isOrdered(settingsOf(group))
+                ? List.of("queue " + Texts.printable(group)
+                        + " is ordered by key, and a job that is sent back comes after the later jobs of its key")
+                : List.of());
+    }
+
+    /** The list of configured groups needs no coordinator, but a permission on the cluster. */
+    private List<String> groups() {
+        try {
+            return client.ask(new ListConfiguredGroups()).groups();
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED) {
+                throw e;
+            }
+            return client.groups().list().stream()
+                    .filter(group -> group.type() == GroupType.SHARE)
+                    .map(ListGroups.Group::name)
+                    .toList();
+        }
+    }
+
+    private Map<String, String> settingsOf(String group) {
+        return client.groups().settings(group).stream()
+                .collect(Collectors.toMap(
+                        DescribeConfig.Entry::name, each -> each.value().orElse("")));
+    }
+
+    private static List<String> lookUp(Supplier<List<String>> warnings) {
+        try {
+            return warnings.get();
+        } catch (RequestException e) {
+            return switch (e.code()) {
+                case GROUP_DENIED, UNKNOWN_GROUP, UNSUPPORTED -> List.of();
+                default -> unknown(e);
+            };
+        } catch (OperationTimeoutException e) {
+            return unknown(e);
+        }
+    }
+
+    private static List<String> unknown(RuntimeException cause) {
+        return List.of("cannot tell whether the change affects a queue that is ordered by key: " + cause.getMessage());
+    }
+}

@@ -1,0 +1,156 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig.Change;
+import io.gokafka.api.request.AlterTopicConfig.Operation;
+import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.config.ConsumerTimes;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
+import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.feature.group.config.GroupConfigRules;
+import io.gokafka.broker.request.ClusterCaller;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+
+/**
+ * Stores settings that change a share group's ordering mode. The metadata's leader knows whether the mode changes, and the group's coordinator knows the workers.
+ *
+ * <ol>
+ *   <li>The metadata's leader refuses the ordinary request: see {@link GroupConfigRules#checkChange}.
+ *   <li>The asking broker sends the request to the coordinator, which refuses if the group has workers, and otherwise keeps workers out.
+ *   <li>The coordinator has the metadata's leader store the settings, and admits workers again when the reachable brokers know the mode.
+ * </ol>
+ *
+ * <p>Between brokers, an extra change in the request names the step. That change is never stored, and is refused from a client.
+ *
+ * <p>Threading: safe for use by several threads; blocks.
+ */
+record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, ConsumerTimes times, ShareSettings share) {
+    private static final String MODE = ShareGroupSetting.ORDERING_MODE.key();
+    private static final String STEP = "__ordering.step";
+    private static final Change CLOSE_GROUP = new Change(STEP, Operation.SET, Optional.of("close-group"));
+    private static final Change STORE = new Change(STEP, Operation.SET, Optional.of("store"));
+    private static final Duration COORDINATOR_WAIT = Duration.ofSeconds(15);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SEEN_WITHIN = Duration.ofSeconds(8);
+    private static final Duration ONE_TRY = Duration.ofSeconds(1);
+    private static final Duration PAUSE = Duration.ofMillis(20);
+
+    /** Writes a request in the ordinary way. If the request turns out to change the mode, writes the request through the group's coordinator. */
+    void write(AlterGroupConfig request, ClusterCaller.Action<AlterGroupConfig> ordinary) throws InterruptedException {
+        try {
+            ordinary.run(request);
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.NOT_COORDINATOR) {
+                throw e;
+            }
+            var _ = ClusterCaller.retry(COORDINATOR_WAIT, PAUSE, ClusterCaller.NOT_DONE, _ -> askCoordinator(request));
+        }
+    }
+
+    /** Whether the request is a step that another broker asks for. */
+    static boolean isStep(AlterGroupConfig request) {
+        return request.changes().contains(CLOSE_GROUP) || request.changes().contains(STORE);
+    }
+
+    /** Carries out the step of another broker's request. */
+    AlterGroupConfig.Result runStep(AlterGroupConfig step, RequestContext broker) throws InterruptedException {
+        AlterGroupConfig request = with(
+                step, step.changes().stream().filter(change -> !change.name().equals(STEP)));
+        return step.changes().contains(STORE) ? store(request, broker) : coordinate(request);
+    }
+
+    private AlterGroupConfig.Result askCoordinator(AlterGroupConfig request) throws InterruptedException {
+        BrokerId coordinator = cluster.coordinatorOf(request.group(), COORDINATOR_WAIT);
+        return coordinator.equals(cluster.kernel().self())
+                ? coordinate(request)
+                : cluster.askWhileReachable(coordinator, asStep(request, CLOSE_GROUP), CHANGE_TIMEOUT);
+    }
+
+    private AlterGroupConfig.Result coordinate(AlterGroupConfig request) throws InterruptedException {
+        return cluster.await(shares.changeOrdering(request.group(), () -> storeInBackground(request)), CHANGE_TIMEOUT);
+    }
+
+    /** On a thread of its own, so that workers stay out even if the caller gives up. */
+    private CompletableFuture<AlterGroupConfig.Result> storeInBackground(AlterGroupConfig request) {
+        CompletableFuture<AlterGroupConfig.Result> done = new CompletableFuture<>();
+        Thread.ofVirtual().name("share-ordering").start(() -> {
+            try {
+                AlterGroupConfig.Result stored = store(request, RequestContext.LOCAL);
+                if (!request.validateOnly()) {
+                    awaitBrokers(request);
+                }
+                done.complete(stored);
+            } catch (InterruptedException | RuntimeException e) {
+                done.completeExceptionally(e);
+            }
+        });
+        return done;
+    }
+
+    private AlterGroupConfig.Result store(AlterGroupConfig request, RequestContext caller) throws InterruptedException {
+        GroupConfigRules rules =
+                new GroupConfigRules(times, share, cluster.image().level(), true);
+        return cluster.kernel()
+                .leader()
+                .apply(asStep(request, STORE), () -> cluster.kernel().metadata().alterConfig(request, rules), caller);
+    }
+
+    /** A partition's leader that lacked the change would serve the first worker in the old mode. */
+    private void awaitBrokers(AlterGroupConfig request) throws InterruptedException {
+        Optional<String> mode = request.changes().stream()
+                .filter(change -> change.name().equals(MODE) && change.operation() == Operation.SET)
+                .findFirst()
+                .flatMap(Change::value);
+        Set<BrokerId> behind = new ConcurrentSkipListSet<>();
+        cluster.image().brokers().forEach(broker -> behind.add(broker.id()));
+        var _ = ClusterCaller.retry(SEEN_WITHIN, PAUSE, Set.of(ErrorCode.INDETERMINATE), _ -> {
+            ClusterCaller.forEach(behind, broker -> {
+                if (!cluster.kernel().directory().isReachable(broker) || knows(broker, request.group(), mode)) {
+                    behind.remove(broker);
+                }
+            });
+            if (!behind.isEmpty()) {
+                throw new RequestException(
+                        ErrorCode.INDETERMINATE,
+                        MODE + " is stored, but the brokers " + behind
+                                + " have not confirmed the new mode: check them by 'gokafka status' before you start workers");
+            }
+            return true;
+        });
+    }
+
+    /** An empty mode stands for a group without the setting. */
+    private boolean knows(BrokerId broker, String group, Optional<String> mode) throws InterruptedException {
+        try {
+            return cluster
+                    .ask(broker, new DescribeConfig(new DescribeConfig.Resource.Group(group)), ONE_TRY)
+                    .entries()
+                    .stream()
+                    .filter(entry -> entry.name().equals(MODE) && entry.source() == DescribeConfig.Source.GROUP)
+                    .findFirst()
+                    .flatMap(DescribeConfig.Entry::value)
+                    .map(String::strip)
+                    .equals(mode.map(String::strip));
+        } catch (RequestException e) {
+            // A broker that is starting or stopping serves no worker, and reads the metadata before it serves.
+            return e.code() == ErrorCode.UNAVAILABLE;
+        }
+    }
+
+    private static AlterGroupConfig asStep(AlterGroupConfig request, Change step) {
+        return with(request, Stream.concat(request.changes().stream(), Stream.of(step)));
+    }
+
+    private static AlterGroupConfig with(AlterGroupConfig request, Stream<Change> changes) {
+        return new AlterGroupConfig(request.group(), changes.toList(), request.replace(), request.validateOnly());
+    }
+}
