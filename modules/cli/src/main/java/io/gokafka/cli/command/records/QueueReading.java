@@ -27,7 +27,7 @@ final class QueueReading {
     private static final int BATCH = 500;
     private static final Duration WAIT = Duration.ofMillis(500);
 
-    /** Records may wait that this worker does not get: they pause before a retry, or belong to other members. */
+    /** Records may wait that this worker does not get: they pause before a retry, wait behind their key, or belong to other members. */
     private static final Duration LONGEST_IDLE = Duration.ofSeconds(10);
 
     private final Invocation invocation;
@@ -45,7 +45,7 @@ final class QueueReading {
         this.topic = topic;
     }
 
-    /** Without {@code follow}, ends when no record waits or is in flight. */
+    /** Without {@code follow}, ends when no record waits or is in flight, or with a warning after {@link #LONGEST_IDLE}. */
     void run(Optional<StartPosition> start, boolean follow) {
         prepare(start);
         try (QueueConsumer worker = client.queueConsumer(QueueConfig.of(options.group(), topic))) {
@@ -56,11 +56,22 @@ final class QueueReading {
                 if (!deliveries.isEmpty()) {
                     hand(deliveries);
                     idleSince = System.nanoTime();
-                } else if (!follow && (isDrained() || System.nanoTime() - idleSince > LONGEST_IDLE.toNanos())) {
+                } else if (!follow && isDrained()) {
+                    return;
+                } else if (!follow && System.nanoTime() - idleSince > LONGEST_IDLE.toNanos()) {
+                    warnOfUnfinishedRecords();
                     return;
                 }
             }
         }
+    }
+
+    private void warnOfUnfinishedRecords() {
+        invocation
+                .err()
+                .println("gokafka: warning: no record came for " + LONGEST_IDLE.toSeconds()
+                        + " s, but the queue may have more: records can be locked, pause before a retry, or wait behind their key."
+                        + " See 'gokafka queues describe " + options.group() + "', or keep waiting with --follow");
     }
 
     private void stop(QueueConsumer worker) {
