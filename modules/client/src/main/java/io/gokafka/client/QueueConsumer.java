@@ -10,7 +10,9 @@ import java.util.function.Consumer;
  * heartbeats and follows leaders by itself. It takes records from the brokers only while a thread waits for some. When no thread has
  * waited for a heartbeat interval (5 s by default), the consumer leaves its partitions to the other members until the next {@link #receive}.
  *
- * <p><b>Delivery.</b> Each record is delivered at least once, until it is accepted or dead. The order is not kept.
+ * <p><b>Delivery.</b> Each record is delivered at least once, until it is accepted or dead. The order is not kept, unless the group has
+ * {@code share.ordering.mode=key}. Such an ordered queue delivers a record only after the earlier records of its key and partition are accepted or
+ * dead. So acknowledge a record only when its work is over, and {@linkplain Delivery#renew renew} the lock of long work.
  *
  * <p><b>Threading.</b> Safe for use by several threads: to work on ten records at a time, call {@link #process} on ten threads.
  *
@@ -57,6 +59,9 @@ public interface QueueConsumer extends AutoCloseable {
     /**
      * Stops, sends the acknowledgements that are left, and leaves the group; takes a few seconds at most. Records that are not acknowledged are
      * released, and count as delivered. Further calls do nothing.
+     *
+     * <p>Handlers of {@link #process} on other threads get up to 5 s to end. If a handler still works then, an ordered queue keeps this consumer's
+     * records until their locks end. End the work on records from {@link #receive} before closing, because their keys go to other workers at once.
      */
     @Override
     void close();

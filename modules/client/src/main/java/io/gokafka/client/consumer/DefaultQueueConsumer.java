@@ -94,8 +94,13 @@ public final class DefaultQueueConsumer implements QueueConsumer {
 
     @Override
     public void process(Consumer<Delivery> handler) {
-        while (!isStopped) {
-            next().ifPresent(delivery -> handle(delivery, handler));
+        loop.processBegins(Thread.currentThread());
+        try {
+            while (!isStopped) {
+                next().ifPresent(delivery -> handle(delivery, handler));
+            }
+        } finally {
+            loop.processEnds(Thread.currentThread());
         }
     }
 

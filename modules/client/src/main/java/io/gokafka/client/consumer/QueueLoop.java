@@ -2,6 +2,7 @@ package io.gokafka.client.consumer;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Request;
@@ -18,6 +19,7 @@ import io.gokafka.client.cluster.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,11 +66,15 @@ final class QueueLoop implements Runnable {
     /** The session that has fetched last stands last. */
     private final SequencedMap<HostPort, ShareSession> sessions = new LinkedHashMap<>();
 
+    /** The threads that hand records to a handler. */
+    private final Set<Thread> processors = new HashSet<>();
+
     private long routesValidUntil = System.nanoTime();
     private boolean isStopped;
     private boolean endsWaits;
     private int givingBack;
     private @Nullable Deadline closeBy;
+    private @Nullable Thread closer;
 
     QueueLoop(QueueConfig config, String member, ClientConfig client, Cluster cluster, Backoff backoff) {
         this.config = config;
@@ -110,10 +116,20 @@ final class QueueLoop implements Runnable {
         mailbox.post(() -> isStopped = true);
     }
 
-    /** Makes {@link #run} return once the acknowledgements are answered and the sessions are closed. */
+    void processBegins(Thread thread) {
+        mailbox.post(() -> processors.add(thread));
+    }
+
+    void processEnds(Thread thread) {
+        mailbox.post(() -> processors.remove(thread));
+    }
+
+    /** Makes {@link #run} return once the other threads' handlers have ended, the acknowledgements are answered and the sessions are closed. */
     void close() {
+        Thread caller = Thread.currentThread();
         mailbox.post(() -> {
             isStopped = true;
+            closer = caller;
             closeBy = Deadline.in(LONGEST_CLOSE);
         });
     }
@@ -139,6 +155,7 @@ final class QueueLoop implements Runnable {
         return closeBy != null
                 && (closeBy.passed()
                         || (givingBack == 0
+                                && processors.stream().allMatch(thread -> thread.equals(closer))
                                 && sessions.values().stream().noneMatch(each -> each.hasAcks() || each.isBusy())));
     }
 
@@ -319,11 +336,15 @@ final class QueueLoop implements Runnable {
         });
     }
 
-    /** Without this, the records that are still held come again only when their locks end. */
+    /**
+     * Without this, the records that are still held come again only when their locks end. While a handler still works, a session ends as by a broken
+     * connection: an ordered queue then keeps the locks, so that no second worker gets the handler's key.
+     */
     private void closeSessions() {
         List<CompletableFuture<Boolean>> answers = sessions.values().stream()
                 .map(session -> {
-                    ShareAcknowledge request = session.close(CLOSED);
+                    ShareAcknowledge release = session.close(CLOSED);
+                    Request<?> request = processors.isEmpty() ? release : new CloseShareSession(config.group(), member);
                     return session.isOpen()
                             ? cluster.connections()
                                     .send(session.broker(), request, Duration.ofSeconds(2))
