@@ -33,7 +33,7 @@ class OrderedQueueGuideIT {
     void theExamplePrintsWhatTheGuideShows() throws Exception {
         String guide = Files.readString(Path.of("../docs/guides/queues.md"));
         StringBuilder printed = new StringBuilder();
-        try (TestCluster cluster = TestCluster.startCluster(directory, 1)) {
+        try (TestCluster cluster = oneBroker()) {
             for (String command : COMMAND.matcher(guide)
                     .results()
                     .map(found -> found.group(1))
@@ -47,7 +47,7 @@ class OrderedQueueGuideIT {
     @Test
     void commandsSetKeepAndExportTheModeAndWarn() throws Exception {
         Path file = directory.resolve("shop.yaml");
-        try (TestCluster cluster = TestCluster.startCluster(directory, 1);
+        try (TestCluster cluster = oneBroker();
                 GokafkaClient client = cluster.connect()) {
             run(cluster, 0, "queues create shop --partitions 1");
             run(cluster, 0, "produce --topic shop --key ann first");
@@ -79,6 +79,12 @@ class OrderedQueueGuideIT {
             Files.writeString(file, "topics: {shop: {partitions: 2}}");
             assertHas(WARNING, run(cluster, 0, "apply --force " + file).err());
         }
+    }
+
+    private TestCluster oneBroker() throws IOException {
+        TestCluster cluster = new TestCluster(directory);
+        cluster.add();
+        return cluster.startedOrClosed();
     }
 
     private Image.Result run(TestCluster cluster, int exit, String command) throws IOException, InterruptedException {
