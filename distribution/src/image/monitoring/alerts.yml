@@ -269,6 +269,13 @@ groups:
         annotations:
           summary: "A record of {{ $labels.topic }} has waited for group {{ $labels.group }} for over half an hour. Start or add workers."
           runbook_url: docs/incidents/queues.md#alerts-of-queues
+      - alert: GokafkaKeyHoldsUpQueue
+        expr: max by (job, group, topic) (gokafka_queue_held_up) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "One key of {{ $labels.topic }} holds up the other keys in group {{ $labels.group }}. 'gokafka queues describe' shows the blocking job."
+          runbook_url: docs/incidents/queues.md#one-key-holds-up-the-others
       - alert: GokafkaDeadLetters
         expr: delta((max by (job, group, topic) (gokafka_queue_dead_total))[15m:1m]) > 0
         labels: {severity: warning}

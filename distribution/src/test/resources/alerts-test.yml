@@ -93,11 +93,14 @@ tests:
       - {series: 'gokafka_queue_expired_total{job="k",group="fine",topic="t"}', values: 2x45}
       - {series: 'gokafka_queue_dead_pending{job="k",group="stuck",topic="t"}', values: 1x45}
       - {series: 'gokafka_queue_dead_pending{job="k",group="fine",topic="t"}', values: 0x42 1x2}
+      - {series: 'gokafka_queue_held_up{job="k",group="held",topic="t"}', values: 0x35 1x9}
+      - {series: 'gokafka_queue_held_up{job="k",group="fine",topic="t"}', values: 0x42 1x2}
     promql_expr_test:
       - expr: count by (alertname, group) (ALERTS{alertstate="firing",group!=""})
         eval_time: 44m
         exp_samples:
           - {labels: '{alertname="GokafkaQueueFallsBehind",group="slow"}', value: 1}
+          - {labels: '{alertname="GokafkaKeyHoldsUpQueue",group="held"}', value: 1}
           - {labels: '{alertname="GokafkaDeadLetters",group="dying"}', value: 1}
           - {labels: '{alertname="GokafkaDeadLettersStuck",group="stuck"}', value: 1}
           - {labels: '{alertname="GokafkaJobsLost",group="expiring"}', value: 1}

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.gokafka.api.schema.WireFormat;
+import io.gokafka.client.ClientConfig;
+import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.kit.process.Image;
@@ -123,6 +125,21 @@ class ConsoleIT {
             browse("http://" + web.node().http(), "schedules", topic, MARKUP);
         } finally {
             web.json("DELETE", "topics/" + topic, ""); // other tests would see the warning about the target
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void anOrderedQueueShowsItsBlockingKeyAndWarns(Kafka kafka) throws Exception {
+        String queue = kafka.topic(1);
+        String bootstrap = kafka.cluster().bootstrap();
+        String address = "http://" + kafka.cluster().node(0).http();
+        Image.Result created = Image.built().run("queues", "create", queue, "-b", bootstrap);
+        assertEquals(0, created.exit(), created.err());
+        browse(address, "setOrder", queue);
+        try (GokafkaClient client = GokafkaClient.connect(ClientConfig.of(bootstrap))) {
+            BlockingKeyIT.holdFirstOfThree(client, queue, MARKUP);
+            browse(address, "orderedQueue", queue, MARKUP);
         }
     }
 

@@ -222,6 +222,29 @@ const scenarios = {
     await see('redriven');
   },
 
+  async setOrder(name) {
+    await open('Queues', name);
+    await see('unordered');
+    await use('button', 'Set order');
+    await reach('field', 'Mode');
+    await page.keyboard.press('ArrowDown');
+    await use('button', 'Set order');
+    await see(`Queue ${name} is ordered by key.`);
+  },
+
+  async orderedQueue(name, key) {
+    await open('Queues', name);
+    await see(key);
+    await inspect('ordered-queue');
+    await use('button', 'Send back chosen dead letters');
+    await see('runs after the later jobs of its key');
+    await use('button', 'Cancel');
+    await open('Topics', name);
+    await use('link', 'Partitions');
+    await use('button', 'Add partitions');
+    await see(`read this topic: ${name}.`);
+  },
+
   async schedules(topic, markup) {
     await open('Topics', topic);
     await see('does not exist');

@@ -2,6 +2,7 @@ package io.gokafka.api.request;
 
 import io.gokafka.api.stability.Internal;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Asks the leader of partitions for the figures of share groups that the stored state lacks. Only brokers may ask.
@@ -35,6 +36,7 @@ public record MeasureQueues(List<Queue> queues) implements Request<MeasureQueues
      * @param delayed see {@link QueueFigures#delayed}
      * @param dropped see {@link QueueFigures#dropped}; -1 also when the leader has not loaded the queue
      * @param expired see {@link QueueFigures#expired}; -1 also when the leader has not loaded the queue
+     * @param keyWaits see {@link QueueFigures#keyWaits}
      */
     public record Measure(
             long logStartOffset,
@@ -43,7 +45,20 @@ public record MeasureQueues(List<Queue> queues) implements Request<MeasureQueues
             long oldestTimestamp,
             long delayed,
             long dropped,
-            long expired) {
+            long expired,
+            Optional<KeyWaits> keyWaits) {
+        /** Of an unordered queue. */
+        public Measure(
+                long logStartOffset,
+                long readableEnd,
+                long inFlight,
+                long oldestTimestamp,
+                long delayed,
+                long dropped,
+                long expired) {
+            this(logStartOffset, readableEnd, inFlight, oldestTimestamp, delayed, dropped, expired, Optional.empty());
+        }
+
         /** With unknown numbers of delayed, dropped and expired records. */
         public Measure(long logStartOffset, long readableEnd, long inFlight, long oldestTimestamp) {
             this(logStartOffset, readableEnd, inFlight, oldestTimestamp, -1, -1, -1);

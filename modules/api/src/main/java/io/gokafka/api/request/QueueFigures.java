@@ -1,5 +1,7 @@
 package io.gokafka.api.request;
 
+import java.util.Optional;
+
 /**
  * How far a share group is in one partition. A figure is -1 when it is not known, as while the partition has no leader.
  *
@@ -18,6 +20,9 @@ package io.gokafka.api.request;
  * @param delayed the offsets that the topic's delay holds back; they are not part of the lag
  * @param dropped the dead records that have no dead letter, and will get none
  * @param expired the offsets that retention, compaction or an operator has deleted before they were finished
+ * @param orderedByKey whether the group's {@code share.ordering.mode} is {@code key}
+ * @param keyWaits the part of the waiting records that wait behind their key. Empty for an unordered queue. Also empty when not known, as
+ *     while no worker fetches from the partition's leader
  */
 public record QueueFigures(
         String group,
@@ -33,7 +38,44 @@ public record QueueFigures(
         long oldestTimestamp,
         long delayed,
         long dropped,
-        long expired) {
+        long expired,
+        boolean orderedByKey,
+        Optional<KeyWaits> keyWaits) {
+    /** Of an unordered queue. */
+    public QueueFigures(
+            String group,
+            String topic,
+            int partition,
+            long startOffset,
+            long term,
+            long lag,
+            long inFlight,
+            long retried,
+            long dead,
+            long deadPending,
+            long oldestTimestamp,
+            long delayed,
+            long dropped,
+            long expired) {
+        this(
+                group,
+                topic,
+                partition,
+                startOffset,
+                term,
+                lag,
+                inFlight,
+                retried,
+                dead,
+                deadPending,
+                oldestTimestamp,
+                delayed,
+                dropped,
+                expired,
+                false,
+                Optional.empty());
+    }
+
     /** With unknown numbers of delayed, dropped and expired records. */
     public QueueFigures(
             String group,

@@ -1,6 +1,7 @@
 package io.gokafka.api.request;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -85,6 +86,23 @@ public record QueueSummary(
                 .entrySet()
                 .stream()
                 .map(group -> of(group.getKey(), group.getValue(), now))
+                .toList();
+    }
+
+    /** The sum of {@link KeyWaits#blocked}. Empty when a partition has no such figure. */
+    public static OptionalLong blocked(Collection<QueueFigures> partitions) {
+        return sum(partitions, each -> each.keyWaits().map(KeyWaits::blocked).orElse(-1L));
+    }
+
+    /** The partitions in which records wait behind their key: first those where a key holds up the others, then by the longest line. */
+    public static List<QueueFigures> byLongestLine(Collection<QueueFigures> partitions) {
+        Comparator<KeyWaits> severity =
+                Comparator.comparing(KeyWaits::holdsUpOthers).thenComparingLong(KeyWaits::longestLine);
+        return partitions.stream()
+                .filter(each -> each.keyWaits()
+                        .filter(waits -> waits.blockingOffset() >= 0)
+                        .isPresent())
+                .sorted(Comparator.comparing(each -> each.keyWaits().orElseThrow(), severity.reversed()))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import io.gokafka.cli.text.Texts;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -30,9 +31,22 @@ public final class QueueViews {
      *
      * @param deadLetterTopic empty when the group has none, or when its settings may not be read
      * @param now milliseconds since 1970
+     * @param blockingKeys the keys that were read, by their partitions
      */
     public record Queue(
-            DescribeGroup.Result group, List<QueueFigures> partitions, Optional<String> deadLetterTopic, long now) {
+            DescribeGroup.Result group,
+            List<QueueFigures> partitions,
+            Optional<String> deadLetterTopic,
+            long now,
+            Map<QueueFigures, BlockingKey> blockingKeys) {
+        boolean isOrderedByKey() {
+            return partitions.stream().anyMatch(QueueFigures::orderedByKey);
+        }
+
+        Optional<BlockingKey> blockingKey(QueueFigures partition) {
+            return Optional.ofNullable(blockingKeys.get(partition));
+        }
+
         QueueSummary sums(List<QueueFigures> some) {
             return QueueSummary.of(group.name(), some, now);
         }
@@ -47,7 +61,7 @@ public final class QueueViews {
                         row(table, queue.sums(List.of(each)), each.topic(), each.partition(), each.startOffset()));
         return "Group:        " + Texts.printable(group.name()) + "\nType:         " + GroupViews.type(group.type())
                 + "\nState:        " + GroupViews.state(group.state()) + "\nMembers:      "
-                + group.members().size()
+                + group.members().size() + KeyWaitViews.heading(queue)
                 + deadLetters(queue)
                 + (group.members().isEmpty() ? "" : GroupViews.members(group).render() + "\n")
                 + table.render() + losses(List.of(queue.sums(queue.partitions())));
@@ -61,7 +75,8 @@ public final class QueueViews {
             wideRow(table, queue.sums(queue.partitions()), "(all)", "");
         }
         return "Queue:        " + Texts.printable(queue.group().name()) + "\nWorkers:      "
-                + queue.group().members().size() + deadLetters(queue) + table.render()
+                + queue.group().members().size() + KeyWaitViews.heading(queue) + deadLetters(queue) + table.render()
+                + KeyWaitViews.lines(queue)
                 + losses(List.of(queue.sums(queue.partitions())));
     }
 
@@ -104,12 +119,14 @@ public final class QueueViews {
     public static void json(JsonWriter json, Queue queue) {
         GroupViews.fields(json.object(), queue.group())
                 .field("deadLetterTopic", queue.deadLetterTopic().orElse(null));
+        KeyWaitViews.queueFields(json, queue);
         fields(json, queue.sums(queue.partitions())).name("partitions").array();
         for (QueueFigures each : queue.partitions()) {
             json.object()
                     .field("topic", each.topic())
                     .field("partition", each.partition())
                     .field("startOffset", each.startOffset());
+            KeyWaitViews.partitionFields(json, queue, each);
             fields(json, queue.sums(List.of(each))).endObject();
         }
         json.endArray().endObject();

@@ -43,7 +43,17 @@ public final class ShareGroups {
                 group,
                 client.queues().figures(group.name()),
                 ownSetting(client, group.name(), "errors.deadletterqueue.topic.name"),
-                InstantSource.system().millis());
+                InstantSource.system().millis(),
+                Map.of());
+    }
+
+    /** The same with the keys that block the longest lines, as far as the user may read them. */
+    public static QueueViews.Queue describeWithKeys(GokafkaClient client, DescribeGroup.Result group) {
+        QueueViews.Queue queue = describe(client, group);
+        Map<QueueFigures, BlockingKey> keys = new HashMap<>();
+        KeyWaitViews.shown(queue.partitions())
+                .forEach(each -> BlockingKey.read(client, each).ifPresent(key -> keys.put(each, key)));
+        return new QueueViews.Queue(group, queue.partitions(), queue.deadLetterTopic(), queue.now(), keys);
     }
 
     static Map<TopicPartition, CommittedOffset> startOffsets(GokafkaClient client, String group) {

@@ -27,7 +27,7 @@ public final class QueuesDescribeCommand extends ClientCommand {
                         + "'; see 'gokafka queues list', or 'gokafka groups list' for consumer groups");
             }
             QueueViews.Queue queue =
-                    ShareGroups.describe(client, client.groups().describe(name));
+                    ShareGroups.describeWithKeys(client, client.groups().describe(name));
             output.showLine(
                     invocation.out(), QueueViews.details(queue).stripTrailing(), json -> QueueViews.json(json, queue));
             outages.unanswered(queue.partitions().stream());

@@ -20,7 +20,7 @@ function preview({ key, value }) {
   return visible(text.length > PREVIEW ? `${text.slice(0, PREVIEW)}…` : text);
 }
 
-export function DeadLetters({ name }) {
+export function DeadLetters({ name, orderedByKey }) {
   const session = useContext(Session);
   const [cursor, setCursor] = useState();
   const [chosen, setChosen] = useState([]);
@@ -36,6 +36,7 @@ export function DeadLetters({ name }) {
   const action = html`
     <${Change} label="Send back" title="Send back chosen dead letters" action=${send}>
       <p>${plural(chosen.length, 'letter')} chosen. Each letter becomes a new job in the topic that it came from.</p>
+      ${orderedByKey && html`<p class="notice warn">This queue is ordered by key. A job that is sent back runs after the later jobs of its key.</p>`}
       <${Check} name="force" label="Force: also when other groups read that topic, or the topic is compacted" />
     <//>`;
   return html`

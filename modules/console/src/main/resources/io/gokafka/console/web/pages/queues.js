@@ -7,6 +7,7 @@ import { Change } from '../forms.js';
 import { List, partitionName } from '../table.js';
 import { Badge, Figures, Loaded, Section, Title } from '../ui.js';
 import { DeadLetters } from './dead-letters.js';
+import { LongestLines, SetOrder } from './ordering.js';
 
 const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 
@@ -47,32 +48,35 @@ export function Queue({ name }) {
   };
   return html`
     <${Title} text="Queue ${name}">${state.data && html`
+      <${SetOrder} name=${name} orderedByKey=${state.data.orderedByKey} />
       <${Change} label="Delete" title="Delete share group ${name}" danger action=${remove}>
         <p>The group forgets which records are finished. The topics stay. It must have no workers.</p>
       <//>`}
     <//>
-    <${Loaded} state=${state}>${({ members, figures, deadLetterTopic }) => html`
-      <p><${Badge} kind=${members > 0 ? '' : figures.waiting > 0 ? 'warn' : 'plain'}>${members > 0 ? plural(members, 'worker') : 'no workers'}<//></p>
-      <${Figures} all=${FIGURES.map(([label, value]) => [label, value(figures)])} />
+    <${Loaded} state=${state}>${({ members, figures, deadLetterTopic, orderedByKey, blocked, longestLines }) => html`
+      <p><${Badge} kind=${members > 0 ? '' : figures.waiting > 0 ? 'warn' : 'plain'}>${members > 0 ? plural(members, 'worker') : 'no workers'}<//> <${Badge} kind="plain">${orderedByKey ? 'ordered by key' : 'unordered'}<//></p>
+      <${Figures} all=${FIGURES.map(([label, value]) => [label, value(figures)]).concat(orderedByKey ? [['Blocked', count(blocked)]] : [])} />
       ${figures.deadPending > 0 && html`<p class="notice warn">${plural(figures.deadPending, 'dead record')} not in the dead-letter topic yet.</p>`}
       ${figures.dropped > 0 && html`
         <p class="notice warn">${plural(figures.dropped, 'job')} ended without a dead letter.
           ${!deadLetterTopic && html` To keep dead jobs from now on: <code>${command(session, 'queues', {}, name).replace(' queues ', ' queues create ')}</code>`}
         </p>`}
       ${figures.expired > 0 && html`<p class="notice warn">${plural(figures.expired, 'job')} expired unfinished. Raise the topic's retention, or add workers.</p>`}
-      ${deadLetterTopic && html`<${DeadLetters} key=${name} name=${name} />`}
-      <${Partitions} at=${at} />
+      ${longestLines?.length > 0 && html`<${LongestLines} lines=${longestLines} />`}
+      ${deadLetterTopic && html`<${DeadLetters} key=${name} name=${name} orderedByKey=${orderedByKey} />`}
+      <${Partitions} at=${at} orderedByKey=${orderedByKey} />
       <${Workers} name=${name} />
       <${Settings} at=${at} />`}
     <//>`;
 }
 
-const Partitions = ({ at }) => html`
+const Partitions = ({ at, orderedByKey }) => html`
   <${Section} title="Partitions">
     <${List} label="Partitions" from="${at}/partitions" id=${partitionName} empty="The group has not used a partition yet." columns=${[
       ['Partition', row => html`<a href=${path`#/topics/${row.topic}`}>${partitionName(row)}</a>`],
       ['First unfinished', row => isUnfinished(row.figures) && html`<a href=${recordLink(row.topic, row.partition, row.startOffset)}>${count(row.startOffset)}</a>`, 'right'],
       ...figureColumns(row => row.figures),
+      ...(orderedByKey ? [['Blocked', row => count(row.keyWaits?.blocked), 'right']] : []),
     ]} />
   <//>`;
 

@@ -8,6 +8,7 @@ import { Badge, Links, Loaded, Title } from '../ui.js';
 import { Partitions } from './brokers.js';
 import { GroupList } from './groups.js';
 import { Messages } from './messages.js';
+import { MovedKeysWarning } from './ordering.js';
 import { Schedules } from './schedules.js';
 import { SubjectList } from './schemas.js';
 import { Settings } from './settings.js';
@@ -138,4 +139,5 @@ const Grow = ({ at, topic }) => html`
   <${Change} label="Add partitions" action=${fields => call('PATCH', at, fields).then(() => `The topic has ${fields.partitions} partitions.`)}>
     <${Field} label="Partitions in all" name="partitions" inputmode="numeric" required
       hint="It has ${topic.partitions}. Keys go to other partitions afterwards, and partitions cannot be taken away." />
+    <${MovedKeysWarning} at=${at} />
   <//>`;

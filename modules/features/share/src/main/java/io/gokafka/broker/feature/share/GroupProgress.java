@@ -76,6 +76,11 @@ final class GroupProgress {
                         .noneMatch(range -> range.stage() == ShareState.Stage.AVAILABLE && range.dueTime() <= millis)) {
             return false;
         }
+        // Only the leader knows whether a key is free. A leader that tells these figures has loaded the queue, so its
+        // StallReporter watches.
+        if (figures.keyWaits().isPresent()) {
+            return false;
+        }
         // The lag lacks the paused records that retention has deleted.
         long paused = state.ranges().stream()
                 .filter(range -> range.dueTime() > millis && range.lastOffset() >= figures.startOffset())

@@ -59,7 +59,13 @@ final class QueueMeter {
         return states.stream()
                 .flatMap(state -> image
                         .topic(state.key().topicId())
-                        .map(topic -> figures(state, topic.name(), measures.getOrDefault(state.key(), UNKNOWN)))
+                        .map(topic -> figures(
+                                state,
+                                topic.name(),
+                                measures.getOrDefault(state.key(), UNKNOWN),
+                                services.settings()
+                                        .configOf(image, state.key().group())
+                                        .isOrderedByKey()))
                         .stream())
                 .toList();
     }
@@ -141,7 +147,7 @@ final class QueueMeter {
     }
 
     /** Available records that retention has deleted count as expired, not as lag. Pure. */
-    static QueueFigures figures(ShareState state, String topic, Measure measure) {
+    static QueueFigures figures(ShareState state, String topic, Measure measure, boolean isOrderedByKey) {
         long logStart = measure.logStartOffset();
         long start = Math.max(state.endOffset(), logStart);
         long lag = Math.max(0, measure.readableEnd() - start);
@@ -167,7 +173,9 @@ final class QueueMeter {
                 lag == 0 ? -1 : measure.oldestTimestamp(),
                 measure.delayed(),
                 Math.max(state.dropped(), measure.dropped()),
-                expired(state, measure));
+                expired(state, measure),
+                isOrderedByKey,
+                measure.keyWaits().filter(_ -> isOrderedByKey));
     }
 
     /** A leader that has loaded the queue knows best: a member may still finish a deleted record that it holds. */
@@ -215,7 +223,8 @@ final class QueueMeter {
                     oldest < 0 ? oldest : oldest + delay,
                     delayed,
                     loaded.map(queue -> queue.look(SharePartition::dropped)).orElse(-1L),
-                    loaded.map(ShareQueue::expired).orElse(-1L));
+                    loaded.map(ShareQueue::expired).orElse(-1L),
+                    loaded.flatMap(ShareQueue::keyWaits));
         } catch (RequestException e) {
             return UNKNOWN;
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.KeyWaits;
 import io.gokafka.api.request.MeasureQueues.Measure;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.ShareState;
@@ -22,6 +23,7 @@ final class GroupProgressTest {
 
     private final GroupProgress progress = new GroupProgress();
     private long logStart;
+    private Optional<KeyWaits> waits = Optional.empty();
 
     @Test
     void waitingRecordsStallAfterHalfALockWhoeverLeads() {
@@ -83,12 +85,28 @@ final class GroupProgressTest {
         assertTrue(isStalled(62, state, 6, 0));
     }
 
+    @Test
+    void anOrderedQueueIsLeftToTheLeaderThatHasLoadedIt() {
+        ShareState state = state(1, 1, new Range(0, 0, Stage.AVAILABLE, 1, Long.MAX_VALUE));
+        waits = Optional.of(new KeyWaits(9_999, 9_999, 0, true));
+        assertFalse(isStalled(0, state, 50_000, 0));
+        assertFalse(isStalled(60, state, 50_000, 0));
+
+        waits = Optional.empty();
+        assertFalse(isStalled(62, state, 50_000, 0));
+        assertTrue(isStalled(64, state, 50_000, 0));
+    }
+
     private static ShareState state(long term, long end, Range... ranges) {
         return new ShareState(Moments.KEY, 1, term, end, List.of(ranges), 0, 0);
     }
 
     private boolean isStalled(int second, ShareState state, long logEnd, long inFlight) {
-        QueueFigures figures = QueueMeter.figures(state, PARTITION.topic(), new Measure(logStart, logEnd, inFlight, 0));
+        QueueFigures figures = QueueMeter.figures(
+                state,
+                PARTITION.topic(),
+                new Measure(logStart, logEnd, inFlight, 0, -1, -1, -1, waits),
+                waits.isPresent());
         SharePartition.Moment now = Moments.at(second * 1000L, Moments.config(5, 100, Duration.ZERO, true), 100);
         return progress.look(Map.of(PARTITION, Optional.of(state)), List.of(figures), now)
                 .contains(PARTITION);

@@ -1,30 +1,48 @@
 package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.GroupType;
+import io.gokafka.api.request.KeyWaits;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.QueueSummary;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.feature.management.survey.Survey;
 import io.gokafka.broker.feature.management.survey.SurveyGaps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Share groups. The list is that of the last survey; one group is asked of its coordinator. */
 final class QueueCalls {
-    private record View(
-            String name, GroupState state, int members, QueueSummary figures, Optional<String> deadLetterTopic) {}
+    private static final int MAX_LINES = 5;
 
-    private record Partition(String topic, int partition, long startOffset, QueueSummary figures) {}
+    private record View(
+            String name,
+            GroupState state,
+            int members,
+            QueueSummary figures,
+            Optional<String> deadLetterTopic,
+            boolean orderedByKey,
+            OptionalLong blocked,
+            List<Line> longestLines) {}
+
+    /** Has no key: the page reads the blocking record as it reads any record, with the user's rights. */
+    private record Line(String topic, int partition, KeyWaits keyWaits, boolean mayRead) {}
+
+    private record Partition(
+            String topic, int partition, long startOffset, QueueSummary figures, Optional<KeyWaits> keyWaits) {}
 
     private record Setting(String name, Optional<String> value, boolean isDefault) {}
 
@@ -48,21 +66,75 @@ final class QueueCalls {
 
     static Object describe(Call call) {
         DescribeGroup.Result group = shareGroup(call);
+        List<QueueFigures> figures = figures(call);
+        boolean isOrdered = isOrderedByKey(call);
         return new View(
                 group.name(),
                 group.state(),
                 group.members().size(),
-                sums(call, figures(call)),
+                sums(call, figures),
                 call.has(Right.group(Operation.DESCRIBE_CONFIGS, call.name()))
                         ? DeadLetterCalls.topicName(call)
-                        : Optional.empty());
+                        : Optional.empty(),
+                isOrdered,
+                isOrdered ? QueueSummary.blocked(figures) : OptionalLong.empty(),
+                longestLines(call, figures));
+    }
+
+    /** From the settings, because a group that has used no partition has no figures. */
+    private static boolean isOrderedByKey(Call call) {
+        Map<String, String> settings =
+                call.backend().image().get().groupConfigs().getOrDefault(call.name(), Map.of());
+        return settings.getOrDefault(ShareGroupSetting.ORDERING_MODE.key(), "")
+                .strip()
+                .equals("key");
+    }
+
+    private static List<Line> longestLines(Call call, List<QueueFigures> figures) {
+        return QueueSummary.byLongestLine(figures).stream()
+                .limit(MAX_LINES)
+                .map(each -> new Line(
+                        each.topic(),
+                        each.partition(),
+                        each.keyWaits().orElseThrow(),
+                        call.has(Right.topic(Operation.READ, each.topic()))))
+                .toList();
+    }
+
+    /** The names of the ordered queues that read a topic. */
+    static Object orderedOfTopic(Call call) throws InterruptedException {
+        String topic = call.topic(call.name()).name();
+        Survey survey = call.survey();
+        call.gaps().add(SurveyGaps.queues(survey));
+        Stream<String> names = survey.queues().partitions().stream()
+                .filter(each -> each.orderedByKey() && each.topic().equals(topic))
+                .map(QueueFigures::group)
+                .distinct()
+                .filter(call::seesGroup);
+        return call.page(names, name -> name)
+                .lacking(call.omitted(survey.queues().omitted().total()));
+    }
+
+    static Object alter(Call call) {
+        List<AlterTopicConfig.Change> changes =
+                SettingCalls.changes(call.fields().only("settings"));
+        if (changes.isEmpty()) {
+            throw Fields.invalid("there is nothing to change: give 'settings'");
+        }
+        var _ = shareGroup(call);
+        call.ask(new AlterGroupConfig(call.name(), changes, false, false));
+        return Call.DONE;
     }
 
     static Object partitions(Call call) {
         var _ = shareGroup(call);
         return call.page(figures(call).stream(), QueueFigures::topic)
-                .map(each ->
-                        new Partition(each.topic(), each.partition(), each.startOffset(), sums(call, List.of(each))));
+                .map(each -> new Partition(
+                        each.topic(),
+                        each.partition(),
+                        each.startOffset(),
+                        sums(call, List.of(each)),
+                        each.keyWaits()));
     }
 
     static Object settings(Call call) {

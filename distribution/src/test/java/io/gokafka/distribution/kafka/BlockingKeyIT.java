@@ -1,0 +1,71 @@
+package io.gokafka.distribution.kafka;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gokafka.api.security.ClientSecurity;
+import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.Producer;
+import io.gokafka.client.ProducerConfig;
+import io.gokafka.client.ProducerRecord;
+import io.gokafka.client.QueueConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The key that blocks a line of an ordered queue is a part of a record. */
+@ExtendWith(SecureCluster.Shared.class)
+@Tag("ci")
+class BlockingKeyIT {
+    private static final String KEY = "secret-customer";
+
+    @Test
+    void onlyAUserWhoMayReadTheTopicSeesTheKey(SecureCluster cluster) throws Exception {
+        String queue = Kafka.name("ordered");
+        String watcher = cluster.user(queue);
+        ClientSecurity asWatcher = cluster.trust().withPassword(watcher, SecureCluster.PASSWORD);
+        ClientSecurity asOwner = cluster.trust().withPassword(cluster.user(queue), SecureCluster.PASSWORD);
+        cluster.gokafka("acls", "deny", watcher, "--topic", queue, "--operation", "read");
+        cluster.gokafka("queues", "create", queue, "--partitions", "1");
+        cluster.gokafka("groups", "alter", queue, "--config", "share.ordering.mode=key");
+        try (GokafkaClient client = cluster.grpc(asOwner)) {
+            holdFirstOfThree(client, queue, KEY);
+            String shown = cluster.gokafka("queues", "describe", queue);
+            assertTrue(shown.contains(KEY), shown);
+
+            String hidden = describeAs(cluster, watcher, queue);
+            String page = cluster.https(cluster.brokers.node(0), "/api/v1/queues/" + queue, asWatcher)
+                    .body();
+            assertTrue(page.contains("\"mayRead\":false"), page);
+            for (String answer : List.of(hidden, page)) {
+                assertTrue(answer.contains("\"longestLine\":2,\"blockingOffset\":0"), answer);
+                assertFalse(answer.contains(KEY), answer);
+            }
+        }
+    }
+
+    private static String describeAs(SecureCluster cluster, String user, String queue) throws Exception {
+        List<String> lines = new ArrayList<>(Files.readAllLines(cluster.properties()));
+        lines.removeIf(line -> line.startsWith("sasl."));
+        lines.addAll(
+                List.of("sasl.mechanism=PLAIN", "sasl.username=" + user, "sasl.password=" + SecureCluster.PASSWORD));
+        Path login = Files.write(cluster.properties().resolveSibling(user + ".properties"), lines);
+        return cluster.gokafka("queues", "describe", queue, "--output", "json", "--command-config", login.toString());
+    }
+
+    /** Sends three jobs of one key, and takes the first job. The worker ends with the client. */
+    static void holdFirstOfThree(GokafkaClient client, String queue, String key) throws Exception {
+        try (Producer producer = client.producer(ProducerConfig.defaults())) {
+            for (int i = 0; i < 3; i++) {
+                producer.send(ProducerRecord.of(queue, key, "job")).get();
+            }
+        }
+        assertTrue(client.queueConsumer(QueueConfig.of(queue, queue))
+                .receive(Kafka.PATIENCE)
+                .isPresent());
+    }
+}

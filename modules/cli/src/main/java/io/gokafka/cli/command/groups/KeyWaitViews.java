@@ -1,0 +1,105 @@
+package io.gokafka.cli.command.groups;
+
+import io.gokafka.api.request.KeyWaits;
+import io.gokafka.api.request.QueueFigures;
+import io.gokafka.api.request.QueueSummary;
+import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Table;
+import io.gokafka.cli.text.Texts;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What a queue that is ordered by key adds to {@link QueueViews}. An unordered queue adds nothing. */
+final class KeyWaitViews {
+    /** Each line's key costs a fetch. */
+    private static final int MAX_LINES = 10;
+
+    private KeyWaitViews() {}
+
+    /** The partitions whose blocking keys are shown. */
+    static List<QueueFigures> shown(List<QueueFigures> partitions) {
+        return QueueSummary.byLongestLine(partitions).stream().limit(MAX_LINES).toList();
+    }
+
+    static String heading(QueueViews.Queue queue) {
+        if (!queue.isOrderedByKey()) {
+            return "";
+        }
+        OptionalLong blocked = QueueSummary.blocked(queue.partitions());
+        return "\nOrder:        by key\nBlocked:      "
+                + (blocked.isPresent()
+                        ? Amounts.plural(blocked.getAsLong(), "job") + " behind an earlier job of the same key"
+                        : "unknown while a partition has no worker or no leader");
+    }
+
+    static String lines(QueueViews.Queue queue) {
+        List<QueueFigures> shown = shown(queue.partitions());
+        if (shown.isEmpty()) {
+            return "";
+        }
+        Table table = Table.of("TOPIC", "PARTITION", "BLOCKED", "LONGEST LINE", "BEHIND OFFSET", "KEY");
+        StringBuilder notes = new StringBuilder();
+        int more = QueueSummary.byLongestLine(queue.partitions()).size() - shown.size();
+        if (more > 0) {
+            notes.append("and " + more + " more; see --output json\n");
+        }
+        for (QueueFigures each : shown) {
+            KeyWaits waits = each.keyWaits().orElseThrow();
+            table.row(
+                    each.topic(),
+                    each.partition(),
+                    waits.blocked(),
+                    waits.longestLine(),
+                    waits.blockingOffset(),
+                    queue.blockingKey(each).map(KeyWaitViews::text).orElse(""));
+            if (waits.holdsUpOthers()) {
+                notes.append("One key holds up the other keys of " + each.topic() + "-" + each.partition()
+                        + ". Check the job at offset " + waits.blockingOffset() + " and its worker.\n");
+            }
+        }
+        if (queue.blockingKeys().size() < shown.size()) {
+            notes.append("A key is shown only if you may read the topic, and the job can be fetched.\n");
+        }
+        return "\n" + table.render() + notes;
+    }
+
+    private static String text(BlockingKey key) {
+        return (key.isBase64() ? "base64:" + key.text() : "'" + Texts.printable(key.text()) + "'")
+                + (key.isCut() ? "..." : "");
+    }
+
+    static void queueFields(JsonWriter json, QueueViews.Queue queue) {
+        if (queue.isOrderedByKey()) {
+            json.name("orderedByKey").value(true);
+            GroupViews.number(json, "blocked", QueueSummary.blocked(queue.partitions()));
+        }
+    }
+
+    static void partitionFields(JsonWriter json, QueueViews.Queue queue, QueueFigures partition) {
+        if (partition.orderedByKey()) {
+            json.name("keyWaits");
+            partition
+                    .keyWaits()
+                    .ifPresentOrElse(waits -> json(json, waits, queue.blockingKey(partition)), () -> json.raw("null"));
+        }
+    }
+
+    private static void json(JsonWriter json, KeyWaits waits, Optional<BlockingKey> blockingKey) {
+        json.object()
+                .field("blocked", waits.blocked())
+                .field("longestLine", waits.longestLine())
+                .field("blockingOffset", waits.blockingOffset());
+        json.name("holdsUpOthers").value(waits.holdsUpOthers());
+        blockingKey.ifPresent(key -> {
+            json.name("blockingKey").object().field("text", key.text()).field("size", key.size());
+            json.name("base64")
+                    .value(key.isBase64())
+                    .name("cut")
+                    .value(key.isCut())
+                    .endObject();
+        });
+        json.endObject();
+    }
+}
