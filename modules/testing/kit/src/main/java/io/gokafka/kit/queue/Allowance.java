@@ -12,10 +12,15 @@ public enum Allowance {
      * delivery the client hands out afterwards: {@link QueueRule#NO_RETURN}, {@link QueueRule#RETRY_BACKOFF}.
      */
     LATE_ACKNOWLEDGEMENTS,
-    /** A new leader takes the rest of a backoff from a wall clock that jumps: {@link QueueRule#RETRY_BACKOFF}. */
+    /**
+     * A new leader takes the rest of a backoff or of a lock from a wall clock that jumps: {@link
+     * QueueRule#RETRY_BACKOFF}, {@link QueueRule#KEY_OVERLAP}.
+     */
     CLOCK_JUMPS,
     /** Each new leader can count a dead job again: {@link QueueRule#COUNTERS_ADD_NOTHING}. */
     REPEATED_DEATHS,
     /** Compaction removes markers and aborted records, although all jobs stay: {@link QueueRule#COUNTERS_ADD_NOTHING}. */
-    REMOVED_MARKERS
+    REMOVED_MARKERS,
+    /** Compaction removes jobs that no worker saw, so the history lacks those jobs: {@link QueueRule#COUNTERS_ADD_NOTHING}. */
+    UNSEEN_JOBS
 }

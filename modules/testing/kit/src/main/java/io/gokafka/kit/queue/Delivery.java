@@ -2,6 +2,9 @@ package io.gokafka.kit.queue;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AcknowledgeType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** One delivery of a record to a worker of a share group, and what the worker did with the record. For one thread at a time. */
@@ -23,11 +26,15 @@ public final class Delivery {
      */
     public record Fetch(String worker, TopicPartition partition, OptionalLong term, long sentAt, long answeredAt) {}
 
+    private record Renewal(long sentAt, long confirmedAt) {}
+
     private Fetch fetch;
     private final long offset;
     private final String job;
     private final int count;
     private long heldUntil;
+    private long letGoAt = Long.MAX_VALUE;
+    private final List<Renewal> renewals = new ArrayList<>();
     private AcknowledgeType type = AcknowledgeType.RELEASE;
     private Outcome outcome = Outcome.NO_EFFECT;
     private long acknowledgedAt;
@@ -55,6 +62,12 @@ public final class Delivery {
     /** The worker gives its lock up. */
     public void letGo(long nanos) {
         heldUntil = Math.min(heldUntil, nanos);
+        letGoAt = Math.min(letGoAt, nanos);
+    }
+
+    /** The broker has confirmed a renewal. For a worker that cannot tell {@link #lockedUntil}. */
+    public void renewed(long sentAt, long confirmedAt) {
+        renewals.add(new Renewal(sentAt, confirmedAt));
     }
 
     /** The worker sends an acknowledgement that ends the lock. */
@@ -99,6 +112,18 @@ public final class Delivery {
 
     long heldUntil() {
         return heldUntil;
+    }
+
+    /** The same for a lock that is known to have begun at {@code lockedFrom} or later. */
+    long heldUntil(long lockedFrom, Duration lock) {
+        long end = lockedFrom + lock.toNanos();
+        for (Renewal renewal : renewals) {
+            // A later renewal may belong to the worker's next lock of the job.
+            if (renewal.confirmedAt < end) {
+                end = renewal.sentAt + lock.toNanos();
+            }
+        }
+        return Math.max(heldUntil, Math.min(end, letGoAt));
     }
 
     long acknowledgedAt() {

@@ -64,6 +64,28 @@ record JobTrace(Job job, List<Delivery> deliveries, List<Letter> letters) {
         return unconfirmedEnds(history);
     }
 
+    /**
+     * The job was neither finished nor dead before this time. The arrival of a delivery proves nothing, because an
+     * answer can be late. An unconfirmed acknowledgement counts only when nothing else can have ended the job.
+     */
+    long unfinishedUntil(QueueHistory history) {
+        long proven = deliveries.stream()
+                .mapToLong(each -> each.isConfirmed()
+                        ? each.acknowledgedAt()
+                        : each.fetch().sentAt())
+                .max()
+                .orElse(Long.MIN_VALUE);
+        if (!ends(history).equals(Set.of(End.ACCEPTED))) {
+            return proven;
+        }
+        long firstAccept = deliveries.stream()
+                .filter(each -> each.mayBe(ACCEPT))
+                .mapToLong(Delivery::acknowledgedAt)
+                .min()
+                .orElseThrow();
+        return Math.max(proven, firstAccept);
+    }
+
     private Set<End> unconfirmedEnds(QueueHistory history) {
         Set<End> possible = EnumSet.noneOf(End.class);
         if (has(each -> each.mayBe(ACCEPT))) {

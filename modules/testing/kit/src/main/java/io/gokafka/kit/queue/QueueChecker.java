@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Judges a history by each {@link QueueRule}. Pure. No rule depends on how fast the machine is. */
 public final class QueueChecker {
@@ -48,6 +49,9 @@ public final class QueueChecker {
         traces = JobTrace.allOf(history);
         checkOrigins();
         traces.forEach(this::checkJob);
+        if (settings.isOrderedByKey()) {
+            KeyTrace.allOf(traces).forEach(key -> violations.addAll(key.violations(history)));
+        }
         history.counters().forEach(this::checkCounters);
         history.shares().forEach(this::checkShare);
     }
@@ -57,17 +61,43 @@ public final class QueueChecker {
         return List.copyOf(violations);
     }
 
+    /** Judges a control, which is an unordered queue. Empty when the queue breaks both rules of keys, and no other rule. */
+    public List<String> faultsOfControl() {
+        Set<QueueRule> expected = EnumSet.of(QueueRule.KEY_ORDER, QueueRule.KEY_OVERLAP);
+        return Stream.concat(
+                        expected.stream()
+                                .filter(rule -> violationsOf(rule) == 0)
+                                .map(rule -> "the unordered control has not broken the rule " + rule),
+                        violations.stream()
+                                .filter(each -> !expected.contains(each.rule))
+                                .map(Violation::toString))
+                .toList();
+    }
+
+    private long violationsOf(QueueRule rule) {
+        return violations.stream().filter(each -> each.rule == rule).count();
+    }
+
     /** Says how much the rules had to judge. */
     public String summary() {
         return "%d jobs, %d deliveries (%d in a known term, %d at the limit), %d backoffs, %d confirmed accepts, %d dead letters"
+                        .formatted(
+                                history.jobs().size(),
+                                history.deliveries().size(),
+                                count(each -> each.fetch().term().isPresent()),
+                                count(each -> each.count() == settings.deliveryLimit()),
+                                backoffs,
+                                count(each -> each.isConfirmed(ACCEPT)),
+                                history.letters().size())
+                + (settings.isOrderedByKey() ? summaryOfKeys() : "");
+    }
+
+    private String summaryOfKeys() {
+        return ", %d removed jobs, %d deliveries out of order, %d overlaps"
                 .formatted(
-                        history.jobs().size(),
-                        history.deliveries().size(),
-                        count(each -> each.fetch().term().isPresent()),
-                        count(each -> each.count() == settings.deliveryLimit()),
-                        backoffs,
-                        count(each -> each.isConfirmed(ACCEPT)),
-                        history.letters().size());
+                        history.jobs().stream().filter(Job::removed).count(),
+                        violationsOf(QueueRule.KEY_ORDER),
+                        violationsOf(QueueRule.KEY_OVERLAP));
     }
 
     private long count(Predicate<Delivery> kind) {
@@ -138,7 +168,7 @@ public final class QueueChecker {
         }
     }
 
-    private static boolean areOfOneTerm(Delivery one, Delivery other) {
+    static boolean areOfOneTerm(Delivery one, Delivery other) {
         return one.fetch().term().isPresent()
                 && one.fetch().term().equals(other.fetch().term());
     }
@@ -201,7 +231,8 @@ public final class QueueChecker {
                 .filter(ends -> !ends.isEmpty() && counted.containsAll(ends))
                 .count();
         long repeats = history.allows(Allowance.REPEATED_DEATHS) ? counters.leaderChanges() : 0;
-        long max = (1 + repeats) * possibly(jobs, counted) + surplus;
+        long unseen = history.allows(Allowance.UNSEEN_JOBS) ? counters.endOffset() - jobs.size() : 0;
+        long max = (1 + repeats) * (possibly(jobs, counted) + unseen) + surplus;
         String evidence = counted + " must be " + min + " to " + max + " in " + counters;
         require(QueueRule.COUNTERS_MISS_NOTHING, count >= min, evidence);
         require(QueueRule.COUNTERS_ADD_NOTHING, count <= max, evidence);

@@ -33,7 +33,24 @@ public record QueueHistory(
             long sentAt,
             boolean aborted,
             boolean removed,
-            boolean topicDeleted) {
+            boolean topicDeleted,
+            Optional<String> key) {
+        /** A record without a key. */
+        public Job(
+                String id,
+                int partition,
+                long offset,
+                long sentAt,
+                boolean aborted,
+                boolean removed,
+                boolean topicDeleted) {
+            this(id, partition, offset, sentAt, aborted, removed, topicDeleted, Optional.empty());
+        }
+
+        Job withKey(Optional<String> newKey) {
+            return new Job(id, partition, offset, sentAt, aborted, removed, topicDeleted, newKey);
+        }
+
         /** A committed record of the final log. */
         public static Job stored(String id, int partition, long offset, long sentAt) {
             return new Job(id, partition, offset, sentAt, false, false, false);

@@ -39,5 +39,9 @@ public enum QueueRule {
      */
     COUNTERS_ADD_NOTHING,
     /** With a backlog, no partition gets less than a tenth of the deliveries of another partition of its leader. */
-    FAIR_SHARES
+    FAIR_SHARES,
+    /** An ordered queue delivers a job only after all earlier jobs of its key in its partition are finished or dead. */
+    KEY_ORDER,
+    /** In an ordered queue, no two deliveries of one key in one partition are held at once, also across leaders. */
+    KEY_OVERLAP
 }

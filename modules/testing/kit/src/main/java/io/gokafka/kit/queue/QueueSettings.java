@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The settings that decide what a queue promises, as the test has sent them. Other settings have their defaults. */
 public record QueueSettings(Map<String, String> group, Map<String, String> topic) {
+    private static final String ORDERING_MODE = "share.ordering.mode";
+
     /** The topic's delay. */
     public Duration delay() {
         return millis(topic, "delivery.delay.ms", "0");
@@ -15,6 +18,21 @@ public record QueueSettings(Map<String, String> group, Map<String, String> topic
     /** Whether the group has a dead-letter topic. */
     public boolean hasLetters() {
         return !group.getOrDefault("errors.deadletterqueue.topic.name", "").isEmpty();
+    }
+
+    /** The same with the promise of an ordered queue. A control is judged by that promise, but does not send the setting. */
+    public QueueSettings orderedByKey() {
+        Map<String, String> ordered = new TreeMap<>(group);
+        ordered.put(ORDERING_MODE, "key");
+        return new QueueSettings(ordered, topic);
+    }
+
+    boolean isOrderedByKey() {
+        return "key".equals(group.get(ORDERING_MODE));
+    }
+
+    Duration lockDuration() {
+        return millis(group, "share.record.lock.duration.ms", "30000");
     }
 
     boolean hasCopies() {
