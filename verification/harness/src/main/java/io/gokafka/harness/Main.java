@@ -111,7 +111,8 @@ public final class Main {
             System.out.println("broken: " + broken + "; again: ./attack --seed " + broken.getFirst() + " --duration "
                     + options.duration.toSeconds() + "s --faults " + options.faults + " "
                     + setup(options, broken.getFirst()).flags()
-                    + " --workload " + options.workload + " --rate " + options.rate + " --storage " + options.storage
+                    + " --workload " + options.workload + options.queuePlan().flags() + " --rate " + options.rate
+                    + " --storage " + options.storage
                     + (options.isYear() ? " --months " + options.months : "") + (options.tiering ? " --tiering" : "")
                     + " --image " + options.image + " --consensus " + options.consensus + " --network "
                     + options.network

@@ -3,6 +3,7 @@ package io.gokafka.harness;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParameterException;
 import io.gokafka.harness.downtime.Disruption;
+import io.gokafka.harness.workload.QueuePlan;
 import io.gokafka.harness.year.MonthlyFigures;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The command line of the harness. JCommander sets the fields. */
 final class Options {
     @Parameter(names = "--seed", description = "decides workloads and faults; by default drawn, and printed")
-    @Nullable Long seed;
+    @Nullable
+    Long seed;
 
     @Parameter(names = "--seeds", description = "how many runs, with this and the following seeds")
     int seeds = 1;
@@ -29,6 +31,24 @@ final class Options {
             description =
                     "who uses the cluster: clients (producers, consumers, groups), pipeline (Kafka Connect and Kafka Streams), queues (the workers of a share group), downtime (clients whose waits during a fault are judged) or year (clients that leave state behind, under a fast clock)")
     String workload = "clients";
+
+    @Parameter(names = "--ordered", description = "the queue of --workload queues is ordered by key, and has a hot key")
+    boolean ordered;
+
+    @Parameter(
+            names = "--control",
+            description =
+                    "with --ordered: the queue is unordered, and the run passes only when the rules of keys are broken")
+    boolean control;
+
+    @Parameter(names = "--compacted", description = "with --ordered: compaction removes jobs")
+    boolean compacted;
+
+    @Parameter(
+            names = "--jobs",
+            description =
+                    "the fewest jobs of --workload queues; the producers go on for up to 2m after the faults to reach that number")
+    int jobs;
 
     @Parameter(names = "--months", description = "how many months --workload year simulates, 3 to 120")
     int months = 12;
@@ -50,13 +70,15 @@ final class Options {
     @Parameter(
             names = "--brokers",
             description = "how many brokers the cluster begins with, 1 to 5; by default the seed chooses 3 or 5")
-    @Nullable Integer brokers;
+    @Nullable
+    Integer brokers;
 
     @Parameter(
             names = "--processors",
             description =
                     "how many processors each broker believes it has, 0 for the machine's; by default the seed chooses 0 or 16")
-    @Nullable Integer processors;
+    @Nullable
+    Integer processors;
 
     @Parameter(
             names = "--rate",
@@ -137,6 +159,9 @@ final class Options {
         require(
                 !(isPipeline() || isDowntime()) || (!dryRun && gaps == 0),
                 "--dry-run and --gaps go with --workload clients only");
+        require(isQueues() || (!ordered && jobs == 0), "--ordered and --jobs go with --workload queues only");
+        require(ordered || (!control && !compacted), "--control and --compacted need --ordered");
+        require(jobs >= 0, "--jobs must be 0 or more, not " + jobs);
         require(!isQueues() || gaps == 0, "--gaps goes with --workload clients only");
         require(!tls || (!isPipeline() && gaps == 0), "--tls goes with neither --workload pipeline nor --gaps");
         require(!tiering || (workload.equals("clients") && gaps == 0), "--tiering goes with --workload clients only");
@@ -173,6 +198,10 @@ final class Options {
 
     boolean isQueues() {
         return workload.equals("queues");
+    }
+
+    QueuePlan queuePlan() {
+        return new QueuePlan(ordered, control, compacted, jobs);
     }
 
     /** What the brokers keep their logs in. */

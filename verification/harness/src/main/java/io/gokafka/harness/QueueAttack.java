@@ -12,6 +12,7 @@ import io.gokafka.harness.workload.Queues;
 import io.gokafka.harness.workload.Run;
 import io.gokafka.kit.queue.Delivery;
 import io.gokafka.kit.queue.QueueChecker;
+import io.gokafka.kit.queue.QueueHistory;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +56,7 @@ final class QueueAttack {
 
     Result run() throws IOException, InterruptedException {
         int replicas = Math.min(3, world.cluster().nodes().size());
-        try (Queues queues = new Queues(run, evidence.seed(), options.rate)) {
+        try (Queues queues = new Queues(run, evidence.seed(), options.rate, options.queuePlan())) {
             queues.start(replicas);
             awaitAccepts(queues, "before the first fault");
             if (replicas == 3) {
@@ -120,8 +121,16 @@ final class QueueAttack {
     private void judge(Queues queues) throws InterruptedException {
         try (GokafkaClient client = GokafkaClient.connect(
                 Credentials.config(String.join(",", world.cluster().grpc())))) {
-            QueueChecker checker = new QueueChecker(queues.finish(client, evidence.clocksAgree()));
-            checker.violations().forEach(each -> wrong.add(each.toString()));
+            QueueHistory history = queues.finish(client, evidence.clocksAgree());
+            QueueChecker checker = new QueueChecker(history);
+            if (options.control) {
+                wrong.addAll(checker.faultsOfControl());
+            } else {
+                checker.violations().forEach(each -> wrong.add(each.toString()));
+            }
+            if (options.compacted && history.jobs().stream().noneMatch(QueueHistory.Job::removed)) {
+                wrong.add("compaction has removed no job");
+            }
             statistics = checker.summary();
         }
     }
@@ -130,10 +139,11 @@ final class QueueAttack {
         world.cluster().close();
         wrong.addAll(0, Aftermath.wrongOfBrokers(driver, world.cluster()));
         wrong.addAll(0, Aftermath.wrongOfClients(run, world.cluster()));
+        String passed = options.control ? "the control broke the rules of keys, as it must" : "held";
         String line = "seed %d: %s; %d faults; pauses after a leader's death: %s ms; %s"
                 .formatted(
                         evidence.seed(),
-                        wrong.isEmpty() ? "held" : "BROKEN, see " + evidence.folder(),
+                        wrong.isEmpty() ? passed : "BROKEN, see " + evidence.folder(),
                         driver.begun(),
                         pauseMillis,
                         statistics);

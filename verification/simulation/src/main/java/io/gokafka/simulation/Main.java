@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs many seeds. Ends with status 1 after a violation, which it prints with the last events. */
 public final class Main {
@@ -19,6 +20,9 @@ public final class Main {
               --mistakes       simulates cloned, old, unmounted, swapped and stalled disks
               --downtime       judges how long clients wait during a silent host, a broken link, freezes or slow syncs
               --queues         simulates whole brokers with the workers of a share group
+              --ordered        the same with a queue that is ordered by key
+              --large          with --ordered: 100,000 jobs in each seed
+              --control        with --ordered: the queue is unordered, and must break the rules of keys
               --schedules      simulates whole brokers with records that are scheduled, moved and cancelled
               --limits         simulates whole brokers with a prefix of topics at its limits
               --backups        simulates whole brokers that make backups, and restore them
@@ -34,6 +38,9 @@ public final class Main {
             "first-starts",
             "mistakes",
             "queues",
+            "ordered",
+            "large",
+            "control",
             "schedules",
             "limits",
             "backups",
@@ -47,6 +54,9 @@ public final class Main {
     enum Kind implements Supplier<Runs> {
         WHOLE_BROKERS,
         QUEUES,
+        ORDERED,
+        ORDERED_LARGE,
+        ORDERED_CONTROL,
         SCHEDULES,
         LIMITS,
         BACKUPS,
@@ -60,7 +70,10 @@ public final class Main {
         public Runs get() {
             return switch (this) {
                 case WHOLE_BROKERS -> Runs.ofWholeBrokers();
-                case QUEUES -> Runs.ofQueues();
+                case QUEUES -> Runs.ofQueues(QueueMode.UNORDERED);
+                case ORDERED -> Runs.ofQueues(QueueMode.ORDERED);
+                case ORDERED_LARGE -> Runs.ofQueues(QueueMode.LARGE);
+                case ORDERED_CONTROL -> Runs.ofQueues(QueueMode.CONTROL);
                 case SCHEDULES -> Runs.ofSchedules();
                 case LIMITS -> Runs.ofLimits();
                 case BACKUPS -> Runs.ofBackups();
@@ -94,7 +107,9 @@ public final class Main {
     public static void main(String[] args) throws InterruptedException {
         Map<String, String> options = options(args);
         try {
-            if (!OPTIONS.containsAll(options.keySet())) {
+            long variants =
+                    Stream.of("large", "control").filter(options::containsKey).count();
+            if (!OPTIONS.containsAll(options.keySet()) || variants > (options.containsKey("ordered") ? 1 : 0)) {
                 System.out.print(USAGE);
                 System.exit(options.containsKey("help") ? 0 : 2);
             }
@@ -132,6 +147,12 @@ public final class Main {
     private Kind kind() {
         if (options.containsKey("downtime")) {
             return Kind.DOWNTIME;
+        }
+        if (options.containsKey("control")) {
+            return Kind.ORDERED_CONTROL;
+        }
+        if (options.containsKey("ordered")) {
+            return options.containsKey("large") ? Kind.ORDERED_LARGE : Kind.ORDERED;
         }
         if (options.containsKey("queues")) {
             return Kind.QUEUES;

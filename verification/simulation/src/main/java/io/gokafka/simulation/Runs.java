@@ -3,6 +3,7 @@ package io.gokafka.simulation;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.loader.SimulationLoader;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Runs seeds of one kind of simulation, one after the other. For one platform thread. */
 public interface Runs {
@@ -75,8 +76,8 @@ public interface Runs {
     }
 
     /** Whole brokers with the workers of a share group. */
-    static Runs ofQueues() {
-        return loaded("QueueRun");
+    static Runs ofQueues(QueueMode mode) {
+        return loaded("QueueRun", mode);
     }
 
     /** Whole brokers with records that are scheduled, moved and cancelled. */
@@ -94,14 +95,17 @@ public interface Runs {
         return loaded("DowntimeRun");
     }
 
-    private static Runs loaded(String simpleName) {
-        ClassLoader loader = new SimulationLoader(
-                Set.of(Runs.class.getName(), Simulation.Result.class.getName(), Violation.class.getName()));
+    private static Runs loaded(String simpleName, Object... arguments) {
+        ClassLoader loader = new SimulationLoader(Set.of(
+                Runs.class.getName(),
+                Simulation.Result.class.getName(),
+                Violation.class.getName(),
+                QueueMode.class.getName()));
         try {
             return loader.loadClass("io.gokafka.simulation.cluster." + simpleName)
                     .asSubclass(Runs.class)
-                    .getConstructor()
-                    .newInstance();
+                    .getConstructor(Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new))
+                    .newInstance(arguments);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

@@ -13,11 +13,24 @@ class QueueRunTest {
 
     @Test
     void whateverGoesWrongEachRecordEndsAcceptedOrAsADeadLetter() {
-        Runs runs = Runs.ofQueues();
+        Runs runs = Runs.ofQueues(QueueMode.UNORDERED);
         long accepted = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
             accepted += runs.run(seed).committed();
         }
         assertTrue(accepted > 20L * SEEDS, "records are accepted: " + accepted);
+    }
+
+    @Test
+    void anOrderedQueueKeepsTheOrderOfEachKey() {
+        long accepted = Runs.ofQueues(QueueMode.ORDERED).run(1).committed();
+        assertTrue(accepted > 20, "records are accepted: " + accepted);
+    }
+
+    /** The run throws unless both rules are broken. */
+    @Test
+    void theUnorderedControlBreaksBothRulesOfKeys() {
+        long accepted = Runs.ofQueues(QueueMode.CONTROL).run(1).committed();
+        assertTrue(accepted > 20, "records are accepted: " + accepted);
     }
 }

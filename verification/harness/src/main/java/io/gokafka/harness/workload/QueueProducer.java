@@ -1,8 +1,11 @@
 package io.gokafka.harness.workload;
 
+import io.gokafka.kit.queue.JobKeys;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -19,12 +22,15 @@ final class QueueProducer extends Loop {
     private final Random random;
     private final boolean isTransactional;
     private final Pace pace;
+    private final Optional<JobKeys> keys;
+    private final LongAdder committed = new LongAdder();
     private @Nullable KafkaProducer<String, String> producer;
     private long sent;
 
-    QueueProducer(Run run, Random random, boolean isTransactional, int recordsPerSecond) {
+    QueueProducer(Run run, Random random, boolean isTransactional, int recordsPerSecond, Optional<JobKeys> keys) {
         super(isTransactional ? "transactional" : "plain", run.problems());
         this.run = run;
+        this.keys = keys;
         this.random = random;
         this.isTransactional = isTransactional;
         pace = new Pace(recordsPerSecond, 0);
@@ -33,6 +39,11 @@ final class QueueProducer extends Loop {
     /** When the job with this value was sent, in nanoseconds since the run began. */
     static long sentAt(String value) {
         return Long.parseLong(value.substring(value.indexOf('@') + 1));
+    }
+
+    /** How many jobs are known to be committed. For any thread. */
+    long committed() {
+        return committed.sum();
     }
 
     @Override
@@ -52,6 +63,7 @@ final class QueueProducer extends Loop {
     }
 
     private void transact(KafkaProducer<String, String> open) {
+        long before = sent;
         open.beginTransaction();
         sendDue(open);
         open.flush();
@@ -59,13 +71,20 @@ final class QueueProducer extends Loop {
             open.abortTransaction();
         } else {
             open.commitTransaction();
+            committed.add(sent - before);
         }
     }
 
     private void sendDue(KafkaProducer<String, String> open) {
         for (int due = pace.due(System.nanoTime(), random); due > 0; due--) {
             String value = name() + "-" + sent + "@" + run.history().now();
-            var _ = open.send(new ProducerRecord<>(Queues.TOPIC, (int) (sent++ % Queues.PARTITIONS), null, value));
+            String key = keys.flatMap(each -> each.of(value)).orElse(null);
+            var record = new ProducerRecord<>(Queues.TOPIC, (int) (sent++ % Queues.PARTITIONS), key, value);
+            var _ = open.send(record, (_, failure) -> {
+                if (failure == null && !isTransactional) {
+                    committed.increment();
+                }
+            });
         }
     }
 

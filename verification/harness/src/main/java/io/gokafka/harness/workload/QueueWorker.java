@@ -174,23 +174,32 @@ final class QueueWorker extends Loop {
     private void renew(KafkaShareConsumer<String, String> open, List<Held> held) throws InterruptedException {
         Duration mostOfTheLock = Queues.LOCK.multipliedBy(2).dividedBy(3);
         pause(mostOfTheLock);
+        long sentAt = run.history().now();
         for (Held each : held) {
             open.acknowledge(each.record, KafkaNames.kafka(AcknowledgeType.RENEW));
-            Optional.ofNullable(renewed.put(each.delivery.job(), each.delivery)).ifPresent(deliveries::add);
+            Optional.ofNullable(renewed.put(each.delivery.job(), each.delivery)).ifPresent(this::abandon);
         }
-        var _ = commit(open);
+        List<Integer> confirmed = commit(open);
+        held.stream()
+                .filter(each -> confirmed.contains(each.record.partition()))
+                .forEach(each -> each.delivery.renewed(sentAt, run.history().now()));
         pause(mostOfTheLock);
     }
 
     /** A consumer that is closed without any time sends nothing that it has to wait for, and its connections close. */
     private void crash(List<Held> held) {
-        held.forEach(each -> deliveries.add(each.delivery));
+        held.forEach(each -> abandon(each.delivery));
         end();
+    }
+
+    private void abandon(Delivery delivery) {
+        delivery.letGo(run.history().now());
+        deliveries.add(delivery);
     }
 
     @Override
     void end() {
-        deliveries.addAll(renewed.values());
+        renewed.values().forEach(this::abandon);
         renewed.clear();
         KafkaShareConsumer<String, String> closing = consumer;
         consumer = null;

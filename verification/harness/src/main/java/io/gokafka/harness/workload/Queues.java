@@ -69,21 +69,23 @@ public final class Queues implements AutoCloseable {
             "errors.deadletterqueue.copy.record.enable",
             "true");
 
+    private final QueuePlan plan;
     private final String bootstrap;
     private final Admin admin;
     private final Collection<Delivery> deliveries = new ConcurrentLinkedQueue<>();
-    private final List<Workload> producers = new ArrayList<>();
+    private final List<QueueProducer> producers = new ArrayList<>();
     private final List<Workload> workers = new ArrayList<>();
 
     /** What a seed decides; nothing has begun. */
-    public Queues(Run run, long seed, int recordsPerSecond) {
+    public Queues(Run run, long seed, int recordsPerSecond, QueuePlan plan) {
+        this.plan = plan;
         ClientLogs.quiet();
         Random seeds = new Random(seed);
         bootstrap = run.addresses().bootstrap(Protocol.KAFKA, seeds);
         admin = KafkaAdmin.open(bootstrap, "queue-admin", ClientTimes.SHORT);
         for (boolean isTransactional : new boolean[] {false, true}) {
-            producers.add(
-                    new QueueProducer(run, new Random(seeds.nextLong()), isTransactional, (recordsPerSecond + 1) / 2));
+            producers.add(new QueueProducer(
+                    run, new Random(seeds.nextLong()), isTransactional, (recordsPerSecond + 1) / 2, plan.keys()));
         }
         for (int i = 1; i <= WORKERS; i++) {
             workers.add(new QueueWorker(run, "worker" + i, new Random(seeds.nextLong()), deliveries));
@@ -95,10 +97,10 @@ public final class Queues implements AutoCloseable {
         Map<String, String> ofDeadLetters = new HashMap<>(WorkloadSettings.TOPIC_CONFIG);
         ofDeadLetters.put("errors.deadletterqueue.group.enable", "true");
         KafkaAdmin.get(admin.createTopics(List.of(
-                        new NewTopic(TOPIC, PARTITIONS, (short) replicas).configs(WorkloadSettings.TOPIC_CONFIG),
+                        new NewTopic(TOPIC, PARTITIONS, (short) replicas).configs(plan.topicConfig()),
                         new NewTopic(DEAD_LETTERS, 1, (short) replicas).configs(ofDeadLetters)))
                 .all());
-        List<AlterConfigOp> changes = GROUP_SETTINGS.entrySet().stream()
+        List<AlterConfigOp> changes = settings(plan.isOrdered() && !plan.isControl()).group().entrySet().stream()
                 .map(each ->
                         new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
@@ -112,6 +114,16 @@ public final class Queues implements AutoCloseable {
         workers.forEach(Workload::start);
     }
 
+    private QueueSettings settings(boolean isOrdered) {
+        Map<String, String> group = new HashMap<>(GROUP_SETTINGS);
+        if (plan.isCompacted()) {
+            // A dead letter is known by its copied value, which a removed job lacks.
+            group.remove("errors.deadletterqueue.topic.name");
+        }
+        QueueSettings unordered = new QueueSettings(group, plan.topicConfig());
+        return isOrdered ? unordered.orderedByKey() : unordered;
+    }
+
     /** The deliveries that the workers are done with, so far. */
     public List<Delivery> deliveries() {
         return List.copyOf(deliveries);
@@ -123,6 +135,10 @@ public final class Queues implements AutoCloseable {
      * @throws IllegalStateException when a step takes more than two minutes
      */
     public QueueHistory finish(GokafkaClient client, boolean clocksAgree) throws InterruptedException {
+        Await.until(
+                "the producers commit " + plan.minJobs() + " jobs",
+                PATIENCE,
+                () -> producers.stream().mapToLong(QueueProducer::committed).sum() >= plan.minJobs());
         stop(producers);
         DeliveryTerms terms = new DeliveryTerms();
         List<Job> jobs = new ArrayList<>();
@@ -147,8 +163,12 @@ public final class Queues implements AutoCloseable {
         if (!clocksAgree) {
             allowances.add(Allowance.CLOCK_JUMPS);
         }
-        QueueSettings settings = new QueueSettings(GROUP_SETTINGS, WorkloadSettings.TOPIC_CONFIG);
-        return new QueueHistory(settings, allowances, jobs, deliveries(), letters, counters(client), List.of());
+        if (plan.isCompacted()) {
+            allowances.add(Allowance.UNSEEN_JOBS);
+        }
+        List<Job> all = plan.keys().map(keys -> keys.jobs(jobs, deliveries())).orElse(jobs);
+        return new QueueHistory(
+                settings(plan.isOrdered()), allowances, all, deliveries(), letters, counters(client), List.of());
     }
 
     private static List<Counters> counters(GokafkaClient client) {
@@ -191,7 +211,7 @@ public final class Queues implements AutoCloseable {
         return log;
     }
 
-    private static void stop(List<Workload> workloads) {
+    private static void stop(List<? extends Workload> workloads) {
         workloads.forEach(Workload::stop);
         workloads.forEach(Workload::close);
     }

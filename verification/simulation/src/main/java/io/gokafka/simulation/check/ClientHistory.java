@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,18 +25,30 @@ public final class ClientHistory {
 
     private final List<Delivery> deliveries = new ArrayList<>();
 
+    private final Function<String, Optional<String>> keyOfValue;
+
     record OffsetKey(String group, TopicPartition partition) {}
+
+    /** Each record has its value as its key. */
+    public ClientHistory() {
+        this(Optional::of);
+    }
+
+    /** The value of a record decides its key. */
+    public ClientHistory(Function<String, Optional<String>> keyOfValue) {
+        this.keyOfValue = keyOfValue;
+    }
 
     /** Adds a record outside of transactions. */
     public Sent write(String producer, TopicPartition partition) {
-        Sent sent = new Sent(producer, partition, producer + "." + plain.size());
+        Sent sent = new Sent(producer, partition, producer + "." + plain.size(), keyOfValue);
         plain.add(sent);
         return sent;
     }
 
     /** Adds a transaction. */
     public Transaction begin(String producer) {
-        Transaction transaction = new Transaction(producer, transactions.size() + 1);
+        Transaction transaction = new Transaction(producer, transactions.size() + 1, keyOfValue);
         transactions.add(transaction);
         return transaction;
     }

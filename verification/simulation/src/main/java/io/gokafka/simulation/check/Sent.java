@@ -4,7 +4,9 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Record;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** A record that a producer has handed to its client library. */
 public final class Sent {
@@ -16,7 +18,7 @@ public final class Sent {
     private final Record content;
     private long offset = NOT_ACKNOWLEDGED;
 
-    Sent(String producer, TopicPartition partition, String value) {
+    Sent(String producer, TopicPartition partition, String value, Function<String, Optional<String>> keyOfValue) {
         this(
                 producer,
                 partition,
@@ -24,7 +26,10 @@ public final class Sent {
                 new Record(
                         0,
                         0,
-                        value.getBytes(StandardCharsets.UTF_8),
+                        keyOfValue
+                                .apply(value)
+                                .map(key -> key.getBytes(StandardCharsets.UTF_8))
+                                .orElse(null),
                         value.getBytes(StandardCharsets.UTF_8),
                         List.of()));
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A transaction as its producer knows it. */
 public final class Transaction {
@@ -21,6 +22,7 @@ public final class Transaction {
     private final String producer;
     private final String name;
     private final long number;
+    private final Function<String, Optional<String>> keyOfValue;
     private final List<Sent> records = new ArrayList<>();
     private final Map<Sent, Input> inputs = new LinkedHashMap<>();
     private Optional<ClientHistory.OffsetKey> offsetKey = Optional.empty();
@@ -29,7 +31,8 @@ public final class Transaction {
     /** A record that a processor has read. */
     public record Input(TopicPartition partition, Stored record) {}
 
-    Transaction(String producer, long number) {
+    Transaction(String producer, long number, Function<String, Optional<String>> keyOfValue) {
+        this.keyOfValue = keyOfValue;
         this.name = producer + "/" + number;
         this.producer = producer;
         this.number = number;
@@ -42,7 +45,7 @@ public final class Transaction {
 
     /** Adds a record. */
     public Sent write(TopicPartition partition) {
-        Sent sent = new Sent(name, partition, name + "." + records.size());
+        Sent sent = new Sent(name, partition, name + "." + records.size(), keyOfValue);
         records.add(sent);
         return sent;
     }

@@ -3,6 +3,7 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.simulation.QueueMode;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.Application;
 import io.gokafka.simulation.runtime.Contention;
@@ -58,7 +59,7 @@ public final class DowntimeRun extends BrokersRun {
     Plan plan(Cluster cluster) {
         Operator operator = new Operator(cluster);
         if (cluster.chance().below(3) == 0) {
-            QueueWorkload queues = new QueueWorkload(cluster);
+            QueueWorkload queues = new QueueWorkload(cluster, QueueMode.UNORDERED);
             return new Plan(
                     () -> {
                         script(cluster, operator, () -> queues.start(operator), queues.services());

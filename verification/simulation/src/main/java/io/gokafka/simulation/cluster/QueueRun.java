@@ -1,11 +1,13 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.simulation.QueueMode;
 import io.gokafka.simulation.runtime.Story;
 import io.gokafka.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -16,12 +18,17 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * delivery limit and the retry backoff. Each {@link io.gokafka.kit.queue.QueueRule} must hold, and no worker may get an
  * error that Kafka's share consumer would throw from {@code poll}.
  *
+ * <p>{@link QueueMode} chooses an ordered queue. Killed, frozen, cut off and restarted brokers are then among the faults
+ * of each seed. In a quarter of those seeds, compaction removes jobs.
+ *
  * <p>These runs rarely test the term fence of the stored state, because only a write that is under way for a whole
  * election meets the fence. {@code QueueFailoverTest} and {@code ShareStatesTest} force that order; the safety patch is
  * {@code Q1}.
  */
 public final class QueueRun extends BrokersRun {
     private static final int FAULTS = 6;
+    private static final int LARGE_JOBS = 100_000;
+    private static final List<Fault> LEADER_CHANGES = List.of(Fault.CRASH, Fault.PAUSE, Fault.ISOLATE, Fault.RESTART);
     private static final Faults.Aim AIM = new Faults.Aim(
             List.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE, ApiKeys.SHARE_ACKNOWLEDGE), Duration.ofMillis(800));
 
@@ -41,21 +48,35 @@ public final class QueueRun extends BrokersRun {
             "group-share-min-record-lock-duration",
             "100ms");
 
+    private final QueueMode mode;
+
     /** For the class loader. */
-    public QueueRun() {}
+    public QueueRun(QueueMode mode) {
+        this.mode = mode;
+    }
 
     @Override
     Scenario scenario(Scheduler chance) {
-        return Scenario.of(chance).with(chance.below(4) == 0 ? 4 : 3, SETTINGS);
+        Scenario drawn = Scenario.of(chance).with(chance.below(4) == 0 ? 4 : 3, SETTINGS);
+        return switch (mode) {
+            case UNORDERED -> drawn;
+            case ORDERED ->
+                drawn.withFaults(
+                        Stream.concat(drawn.faults().stream(), LEADER_CHANGES.stream())
+                                .toList(),
+                        drawn.isCompacted());
+            case LARGE -> drawn.withFaults(LEADER_CHANGES, drawn.isCompacted());
+            case CONTROL -> drawn.withFaults(LEADER_CHANGES, false);
+        };
     }
 
     @Override
     Plan plan(Cluster cluster) {
-        QueueWorkload workload = new QueueWorkload(cluster);
+        QueueWorkload workload = new QueueWorkload(cluster, mode);
         return new Plan(() -> script(cluster, workload), workload::accepted, () -> "\n" + workload);
     }
 
-    private static void script(Cluster cluster, QueueWorkload workload) throws InterruptedException {
+    private void script(Cluster cluster, QueueWorkload workload) throws InterruptedException {
         Operator operator = new Operator(cluster);
         Thread founding = cluster.operator().start("founding", () -> {
             addBrokers(cluster, operator);
@@ -67,8 +88,10 @@ public final class QueueRun extends BrokersRun {
         }
 
         Faults faults = new Faults(cluster, operator, AIM);
-        faults.make(FAULTS);
-        await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
+        do {
+            faults.make(FAULTS);
+            await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
+        } while (mode == QueueMode.LARGE && workload.awaitMoreJobs() < LARGE_JOBS);
         Story.tell(() -> "all faults are over");
         workload.finish(operator);
     }

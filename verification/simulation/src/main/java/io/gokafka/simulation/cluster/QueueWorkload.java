@@ -9,21 +9,25 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.kit.queue.Allowance;
+import io.gokafka.kit.queue.JobKeys;
 import io.gokafka.kit.queue.QueueChecker;
 import io.gokafka.kit.queue.QueueHistory;
 import io.gokafka.kit.queue.QueueHistory.Counters;
 import io.gokafka.kit.queue.QueueHistory.Job;
 import io.gokafka.kit.queue.QueueHistory.Letter;
 import io.gokafka.kit.queue.QueueSettings;
+import io.gokafka.simulation.QueueMode;
 import io.gokafka.simulation.check.ClientHistory;
 import io.gokafka.simulation.check.ExactlyOnce;
 import io.gokafka.simulation.check.Stored;
+import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.Application;
 import io.gokafka.simulation.kafka.Fetcher;
 import io.gokafka.simulation.kafka.IdempotentWriter;
 import io.gokafka.simulation.kafka.LedgerWriter;
 import io.gokafka.simulation.kafka.Library;
 import io.gokafka.simulation.kafka.QueueWorker;
+import io.gokafka.simulation.runtime.Story;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -46,18 +50,30 @@ final class QueueWorkload {
     private static final Duration WRITERS_PAUSE = Duration.ofMillis(900);
     private static final Duration WORKERS_PAUSE = Duration.ofMillis(200);
     private static final Duration TO_READ_ALL = Duration.ofMinutes(2);
+    private static final Duration TO_FINISH = Duration.ofMinutes(3);
+    /** The jobs of the hot key are done one after the other. */
+    private static final Duration TO_FINISH_IN_ORDER = Duration.ofMinutes(15);
+
+    private static final int LARGE_BATCH_RECORDS = 500;
 
     private final Cluster cluster;
-    private final ClientHistory history = new ClientHistory();
+    private final QueueMode mode;
+    private final Optional<JobKeys> keys;
+    private final ClientHistory history;
     private final Map<String, String> settings = new TreeMap<>();
     private final List<Application> writers;
     private final List<Application> workers = new ArrayList<>();
     private final Set<Allowance> allowances = EnumSet.of(Allowance.LOST_DELIVERIES, Allowance.REPEATED_DEATHS);
     private final Fetcher auditor;
 
-    QueueWorkload(Cluster cluster) {
+    QueueWorkload(Cluster cluster, QueueMode mode) {
         this.cluster = cluster;
-        int lockMillis = cluster.any(List.of(300, 800, 2_000));
+        this.mode = mode;
+        boolean isLarge = mode == QueueMode.LARGE;
+        keys = keysOf(mode, cluster.scenario().isCompacted());
+        history = keys.map(each -> new ClientHistory(each::of)).orElseGet(ClientHistory::new);
+        // Only a lock that outlasts an election shows whether the next leader keeps the lock.
+        int lockMillis = cluster.any(mode == QueueMode.ORDERED ? List.of(300, 2_000, 6_000) : List.of(300, 800, 2_000));
         int pauseMillis = cluster.any(List.of(0, 50, 300));
         int deliveryLimit = cluster.any(List.of(2, 3, 5));
         settings.put("share.auto.offset.reset", "earliest");
@@ -66,7 +82,8 @@ final class QueueWorkload {
         settings.put("share.delivery.count.limit", String.valueOf(deliveryLimit));
         settings.put("share.retry.backoff.ms", String.valueOf(pauseMillis));
         settings.put("share.retry.backoff.max.ms", "1000");
-        boolean hasDeadLetters = cluster.any(List.of(true, true, true, false));
+        // A dead letter is known by its copied value, which a removed job lacks.
+        boolean hasDeadLetters = cluster.any(List.of(true, true, true, false)) && !removesJobs();
         settings.put("errors.deadletterqueue.topic.name", hasDeadLetters ? DEAD_LETTERS.topic() : "");
         settings.put("errors.deadletterqueue.copy.record.enable", "true");
         if (cluster.scenario().faults().contains(Fault.CLOCK_JUMP)) {
@@ -75,10 +92,19 @@ final class QueueWorkload {
         if (cluster.scenario().isCompacted()) {
             allowances.add(Allowance.REMOVED_MARKERS);
         }
+        if (removesJobs()) {
+            allowances.add(Allowance.UNSEEN_JOBS);
+        }
 
         auditor = new Fetcher(Library.JAVA, cluster.newClientNode());
         writers = List.of(
-                new IdempotentWriter("writer", Library.JAVA, cluster.newClientNode(), history, JOBS.getFirst()),
+                new IdempotentWriter(
+                        "writer",
+                        Library.JAVA,
+                        cluster.newClientNode(),
+                        history,
+                        JOBS.getFirst(),
+                        isLarge ? LARGE_BATCH_RECORDS : 2),
                 new LedgerWriter(
                         "ledger",
                         cluster.any(List.of(Library.values())),
@@ -86,10 +112,28 @@ final class QueueWorkload {
                         history,
                         cluster.scenario().transactionTimeout(),
                         JOBS));
-        QueueWorker.Queue queue = new QueueWorker.Queue(GROUP, TOPIC, Duration.ofMillis(lockMillis));
+        QueueWorker.Queue queue =
+                new QueueWorker.Queue(GROUP, TOPIC, Duration.ofMillis(lockMillis), isLarge ? LARGE_BATCH_RECORDS : 12);
         for (int i = 1; i <= WORKERS; i++) {
             workers.add(new QueueWorker("worker" + i, cluster.newClientNode(), history, queue, cluster::leaderTerm));
         }
+    }
+
+    private static Optional<JobKeys> keysOf(QueueMode mode, boolean isCompacted) {
+        return switch (mode) {
+            case UNORDERED -> Optional.empty();
+            case ORDERED, CONTROL -> Optional.of(new JobKeys(12, 4, isCompacted));
+            case LARGE -> Optional.of(new JobKeys(1_000, 100, isCompacted));
+        };
+    }
+
+    private boolean removesJobs() {
+        return keys.filter(JobKeys::isCompacted).isPresent();
+    }
+
+    private QueueSettings promised() {
+        QueueSettings unordered = new QueueSettings(settings, Map.of());
+        return keys.isPresent() ? unordered.orderedByKey() : unordered;
     }
 
     void start(Operator operator) throws InterruptedException {
@@ -120,7 +164,9 @@ final class QueueWorkload {
                         false,
                         false),
                 ErrorCode.INVALID_CONFIG);
-        List<AlterTopicConfig.Change> changes = settings.entrySet().stream()
+        Map<String, String> sent =
+                mode == QueueMode.CONTROL ? settings : promised().group();
+        List<AlterTopicConfig.Change> changes = sent.entrySet().stream()
                 .map(each -> new AlterTopicConfig.Change(
                         each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue())))
                 .toList();
@@ -134,6 +180,14 @@ final class QueueWorkload {
         return List.of(List.of(writers.getFirst()), List.of(writers.getLast()), workers);
     }
 
+    /** Waits until the plain writer is served again. Returns how many jobs are known to be committed. */
+    int awaitMoreJobs() throws InterruptedException {
+        Application writer = writers.getFirst();
+        long before = writer.successes();
+        BrokersRun.await(() -> writer.successes() > before ? Optional.empty() : Optional.of("no job is stored"));
+        return history.acknowledged().size();
+    }
+
     /** Stops the writers, lets the workers finish all records, and checks the rules. */
     void finish(Operator operator) throws InterruptedException {
         writers.forEach(Application::beCareful);
@@ -143,8 +197,10 @@ final class QueueWorkload {
         for (TopicPartition partition : JOBS) {
             logs.put(partition, readAll(partition));
         }
-        ExactlyOnce.check(history, logs, Map.of());
-        BrokersRun.await(() -> unfinished(operator, logs));
+        if (!removesJobs()) {
+            ExactlyOnce.check(history, logs, Map.of());
+        }
+        BrokersRun.await(mode == QueueMode.LARGE ? TO_FINISH_IN_ORDER : TO_FINISH, () -> unfinished(operator, logs));
         stop(workers);
         List<Letter> letters = readAll(DEAD_LETTERS).stream()
                 .map(each -> Letter.withCopyOf(each.value()))
@@ -152,7 +208,22 @@ final class QueueWorkload {
         List<Job> jobs = new ArrayList<>();
         logs.forEach((partition, log) ->
                 log.forEach(each -> jobs.add(Job.stored(each.value(), partition.partition(), each.offset(), 0))));
-        BrokersRun.await(() -> violation(operator, jobs, letters));
+        List<Job> all = keys.map(each -> each.jobs(jobs, history.deliveries())).orElse(jobs);
+        check(all, letters, List.of()).ifPresent(violation -> {
+            throw new Violation(violation);
+        });
+        BrokersRun.await(() -> violation(operator, all, letters));
+    }
+
+    private Optional<String> check(List<Job> jobs, List<Letter> letters, List<Counters> counters) {
+        QueueChecker checker = new QueueChecker(
+                new QueueHistory(promised(), allowances, jobs, history.deliveries(), letters, counters, List.of()));
+        if (keys.isPresent() && counters.isEmpty()) {
+            Story.tell(checker::summary);
+        }
+        return mode == QueueMode.CONTROL
+                ? checker.faultsOfControl().stream().findFirst()
+                : checker.violations().stream().findFirst().map(Object::toString);
     }
 
     /** Is asked repeatedly, because the counters are unknown during an election. */
@@ -164,15 +235,7 @@ final class QueueWorkload {
                             || jobs.stream().anyMatch(job -> job.partition() == each.partition()))
                     .map(each -> Counters.of(each, each.term()))
                     .toList();
-            var seen = new QueueHistory(
-                    new QueueSettings(settings, Map.of()),
-                    allowances,
-                    jobs,
-                    history.deliveries(),
-                    letters,
-                    counters,
-                    List.of());
-            return new QueueChecker(seen).violations().stream().findFirst().map(Object::toString);
+            return check(jobs, letters, counters);
         } catch (RequestException e) {
             return Optional.of("the group's figures are not told: " + e.getMessage());
         }

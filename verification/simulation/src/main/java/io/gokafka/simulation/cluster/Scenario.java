@@ -48,20 +48,18 @@ record Scenario(
                 count, internalReplicas, faults, contention, isClassicGroup, isCompacted, transactionTimeout, changed);
     }
 
+    /** The same with these kinds of faults, and with or without compaction. */
+    Scenario withFaults(List<Fault> kinds, boolean compacts) {
+        return new Scenario(
+                brokers, internalReplicas, kinds, contention, isClassicGroup, compacts, transactionTimeout, settings);
+    }
+
     /** The same with another kind of fault in the place of one kind. */
     Scenario replacing(Fault unwanted, Fault instead) {
         List<Fault> changed = faults.stream()
                 .map(fault -> fault == unwanted ? instead : fault)
                 .toList();
-        return new Scenario(
-                brokers,
-                internalReplicas,
-                changed,
-                contention,
-                isClassicGroup,
-                isCompacted,
-                transactionTimeout,
-                settings);
+        return withFaults(changed, isCompacted);
     }
 
     /** So short that many faults begin a repair. */

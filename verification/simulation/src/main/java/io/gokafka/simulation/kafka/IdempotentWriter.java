@@ -19,13 +19,26 @@ public final class IdempotentWriter extends Application {
 
     private final TopicPartition partition;
     private final Session session;
+    private final int maxBatchRecords;
     private @Nullable ProducerIdentity producer;
     private @Nullable Pipeline pipeline;
 
     /** One that has no producer id yet. */
     public IdempotentWriter(
             String name, Library library, Dialer dialer, ClientHistory history, TopicPartition partition) {
+        this(name, library, dialer, history, partition, 2);
+    }
+
+    /** The same with batches of up to so many records. */
+    public IdempotentWriter(
+            String name,
+            Library library,
+            Dialer dialer,
+            ClientHistory history,
+            TopicPartition partition,
+            int maxBatchRecords) {
         super(name, library, dialer, history);
+        this.maxBatchRecords = maxBatchRecords;
         this.partition = partition;
         session = new Session(library, dialer);
     }
@@ -35,7 +48,7 @@ public final class IdempotentWriter extends Application {
         Pipeline batches = pipeline != null ? pipeline : withNextEpoch();
         for (int i = chance.below(6); i >= 0; i--) {
             batches.add(Stream.generate(() -> history.write(name, partition))
-                    .limit(1 + chance.below(2))
+                    .limit(1 + chance.below(maxBatchRecords))
                     .toList());
         }
         try {

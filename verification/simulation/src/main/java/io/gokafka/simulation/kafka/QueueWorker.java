@@ -27,13 +27,13 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  * or ends with records in its hands and begins as a new member.
  */
 public final class QueueWorker extends Application {
-    private static final int MOST_RECORDS = 12;
+
     private static final int MOST_FETCHES_OF_A_STEP = 3;
     /** One record in so many is released by every worker, until the record has used up its deliveries. */
     private static final int POISON_ONE_IN = 12;
 
-    /** The share group, its topic, and how long its locks last. */
-    public record Queue(String group, String topic, Duration lockDuration) {}
+    /** The share group, its topic, how long its locks last, and the most records that a fetch asks for. */
+    public record Queue(String group, String topic, Duration lockDuration, int maxRecords) {}
 
     private final Queue queue;
     private final LeaderTerms terms;
@@ -120,7 +120,7 @@ public final class QueueWorker extends Application {
         long sentAt = System.nanoTime();
         boolean isExact = chance.below(2) == 0;
         Optional<List<ShareFetchResponseData.PartitionData>> answer =
-                client.fetch(partitions, verdicts, 1 + chance.below(MOST_RECORDS), isExact);
+                client.fetch(partitions, verdicts, 1 + chance.below(queue.maxRecords), isExact);
         boolean hasFailed = answer.isEmpty();
         List<Delivery> held = new ArrayList<>();
         for (ShareFetchResponseData.PartitionData data : answer.orElse(List.of())) {
@@ -153,7 +153,7 @@ public final class QueueWorker extends Application {
         };
     }
 
-    /** Keys are unique and the broker skips markers, so each acquired offset has a record. */
+    /** Each acquired offset has a record: the broker skips markers, and only ordered queues lose jobs to compaction. */
     private static List<Delivery> deliveries(Delivery.Fetch fetch, ShareFetchResponseData.PartitionData data) {
         Map<Long, String> values = new HashMap<>();
         RecordBatches.in(((MemoryRecords) data.records()).buffer()).forEach(batch -> {
