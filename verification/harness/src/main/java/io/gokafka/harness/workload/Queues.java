@@ -144,14 +144,15 @@ public final class Queues implements AutoCloseable {
         List<Job> jobs = new ArrayList<>();
         for (TopicPartition partition : JOBS) {
             List<ConsumerRecord<String, String>> log = readAll(partition);
-            for (ConsumerRecord<String, String> each : log) {
-                jobs.add(Job.stored(each.value(), each.partition(), each.offset(), QueueProducer.sentAt(each.value())));
-                terms.appended(jobs.getLast(), each.leaderEpoch().orElseThrow());
-            }
             Await.until(
                     "the workers finish " + partition,
                     PATIENCE,
                     () -> startOffset(partition) > log.getLast().offset());
+            // Compaction may have removed unfinished jobs since the first read.
+            for (ConsumerRecord<String, String> each : plan.isCompacted() ? readAll(partition) : log) {
+                jobs.add(Job.stored(each.value(), each.partition(), each.offset(), QueueProducer.sentAt(each.value())));
+                terms.appended(jobs.getLast(), each.leaderEpoch().orElseThrow());
+            }
         }
         stop(workers);
         deliveries.forEach(terms::assign);

@@ -50,6 +50,7 @@ final class QueueWorkload {
     private static final Duration WRITERS_PAUSE = Duration.ofMillis(900);
     private static final Duration WORKERS_PAUSE = Duration.ofMillis(200);
     private static final Duration TO_READ_ALL = Duration.ofMinutes(2);
+    private static final Duration TO_COMPACT = Duration.ofSeconds(5);
     private static final Duration TO_FINISH = Duration.ofMinutes(3);
     /** The jobs of the hot key are done one after the other. */
     private static final Duration TO_FINISH_IN_ORDER = Duration.ofMinutes(15);
@@ -193,15 +194,17 @@ final class QueueWorkload {
         writers.forEach(Application::beCareful);
         workers.forEach(Application::beCareful);
         stop(writers);
-        Map<TopicPartition, List<Stored>> logs = new LinkedHashMap<>();
-        for (TopicPartition partition : JOBS) {
-            logs.put(partition, readAll(partition));
-        }
+        Map<TopicPartition, List<Stored>> logs = readJobs();
         if (!removesJobs()) {
             ExactlyOnce.check(history, logs, Map.of());
         }
         BrokersRun.await(mode == QueueMode.LARGE ? TO_FINISH_IN_ORDER : TO_FINISH, () -> unfinished(operator, logs));
         stop(workers);
+        if (removesJobs()) {
+            // A job may have expired since the first read, or under a leader that has compacted earlier.
+            Thread.sleep(TO_COMPACT);
+            logs.putAll(readJobs());
+        }
         List<Letter> letters = readAll(DEAD_LETTERS).stream()
                 .map(each -> Letter.withCopyOf(each.value()))
                 .toList();
@@ -247,6 +250,14 @@ final class QueueWorkload {
                 .filter(each -> !each.hasEnded())
                 .findFirst()
                 .map(each -> each + " does not get its answers"));
+    }
+
+    private Map<TopicPartition, List<Stored>> readJobs() throws InterruptedException {
+        Map<TopicPartition, List<Stored>> logs = new LinkedHashMap<>();
+        for (TopicPartition partition : JOBS) {
+            logs.put(partition, readAll(partition));
+        }
+        return logs;
     }
 
     private List<Stored> readAll(TopicPartition partition) throws InterruptedException {
