@@ -73,8 +73,8 @@ final class Trial {
         Map<String, Object> config = peer.client();
         config.putAll(contender.consumerSettings());
         config.put("group.id", newGroup(contender));
-        try (Workers workers = new Workers(contender, config)) {
-            workers.awaitFirstJobs();
+        try (Workers workers = new Workers()) {
+            workers.start(contender, config);
             Thread.sleep(RAMP_UP);
             CpuTime cpu = brokersCpu();
             Workers.Totals before = workers.totals();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -43,14 +43,18 @@ final class Workers implements AutoCloseable {
     private final AtomicLong early = new AtomicLong();
     private final AtomicLong jobBytes = new AtomicLong();
     private final List<Metric> downloads = new CopyOnWriteArrayList<>();
-    private final CountDownLatch withoutJob;
+    private final Semaphore firstJobs = new Semaphore(0);
     private volatile @Nullable Exception failure;
     private volatile boolean isClosed;
 
-    Workers(Contender contender, Map<String, Object> config) {
-        withoutJob = new CountDownLatch(contender.workers());
+    /** Returns when each worker has got a job. Workers join one by one, because Kafka's consumer spins while it joins, and 50 would starve the brokers. */
+    void start(Contender contender, Map<String, Object> config) throws IOException, InterruptedException {
         for (int i = 0; i < contender.workers(); i++) {
             threads.add(Thread.ofPlatform().name("worker-" + i).start(() -> run(contender, config)));
+            if (!firstJobs.tryAcquire(TO_JOIN.toSeconds(), TimeUnit.SECONDS)) {
+                checkNoFailure();
+                throw new IOException("worker " + i + " got no job within " + TO_JOIN.toSeconds() + " s");
+            }
         }
     }
 
@@ -85,7 +89,7 @@ final class Workers implements AutoCloseable {
             ConsumerRecords<byte[], byte[]> jobs = poll.get();
             if (!hasBegun && !jobs.isEmpty()) {
                 hasBegun = true;
-                withoutJob.countDown();
+                firstJobs.release();
             }
             jobs.forEach(job -> jobBytes.addAndGet((long) job.key().length + job.value().length));
             for (ConsumerRecord<byte[], byte[]> job : jobs) {
@@ -101,13 +105,6 @@ final class Workers implements AutoCloseable {
         }
         Thread.sleep(JOB);
         finished.add(job.offset());
-    }
-
-    void awaitFirstJobs() throws IOException, InterruptedException {
-        if (!withoutJob.await(TO_JOIN.toSeconds(), TimeUnit.SECONDS)) {
-            checkNoFailure();
-            throw new IOException(withoutJob.getCount() + " workers got no job within " + TO_JOIN.toSeconds() + " s");
-        }
     }
 
     Totals totals() throws IOException {
