@@ -93,14 +93,10 @@ abstract class BrokersRun implements Runs {
     }
 
     static void await(Obstacle obstacle) throws InterruptedException {
-        await(PATIENCE, obstacle);
-    }
-
-    static void await(Duration patience, Obstacle obstacle) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
         for (Optional<String> found = obstacle.find(); found.isPresent(); found = obstacle.find()) {
             if (System.nanoTime() > deadline) {
-                throw new Violation("after " + patience.toMinutes() + " minutes " + found.get());
+                throw new Violation("after " + PATIENCE.toMinutes() + " minutes " + found.get());
             }
             Thread.sleep(LOOK);
         }

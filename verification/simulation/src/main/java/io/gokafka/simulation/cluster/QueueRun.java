@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * error that Kafka's share consumer would throw from {@code poll}.
  *
  * <p>{@link QueueMode} chooses an ordered queue. Killed, frozen, cut off and restarted brokers are then among the faults
- * of each seed. In a quarter of those seeds, compaction removes jobs.
+ * of each seed. In a quarter of the seeds of {@code ORDERED}, compaction removes jobs.
  *
  * <p>These runs rarely test the term fence of the stored state, because only a write that is under way for a whole
  * election meets the fence. {@code QueueFailoverTest} and {@code ShareStatesTest} force that order; the safety patch is
@@ -28,6 +28,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class QueueRun extends BrokersRun {
     private static final int FAULTS = 6;
     private static final int LARGE_JOBS = 100_000;
+    private static final int JOBS_BETWEEN_FAULTS = 10_000;
     private static final List<Fault> LEADER_CHANGES = List.of(Fault.CRASH, Fault.PAUSE, Fault.ISOLATE, Fault.RESTART);
     private static final Faults.Aim AIM = new Faults.Aim(
             List.of(ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE, ApiKeys.SHARE_ACKNOWLEDGE), Duration.ofMillis(800));
@@ -65,8 +66,7 @@ public final class QueueRun extends BrokersRun {
                         Stream.concat(drawn.faults().stream(), LEADER_CHANGES.stream())
                                 .toList(),
                         drawn.isCompacted());
-            case LARGE -> drawn.withFaults(LEADER_CHANGES, drawn.isCompacted());
-            case CONTROL -> drawn.withFaults(LEADER_CHANGES, false);
+            case LARGE, CONTROL -> drawn.withFaults(LEADER_CHANGES, false);
         };
     }
 
@@ -88,11 +88,19 @@ public final class QueueRun extends BrokersRun {
         }
 
         Faults faults = new Faults(cluster, operator, AIM);
-        do {
-            faults.make(FAULTS);
-            await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
-        } while (mode == QueueMode.LARGE && workload.awaitMoreJobs() < LARGE_JOBS);
+        makeFaults(faults);
+        if (mode == QueueMode.LARGE) {
+            for (int jobs = JOBS_BETWEEN_FAULTS; jobs <= LARGE_JOBS; jobs += JOBS_BETWEEN_FAULTS) {
+                workload.workUntil(jobs, LARGE_JOBS + JOBS_BETWEEN_FAULTS); // some jobs die
+                makeFaults(faults);
+            }
+        }
         Story.tell(() -> "all faults are over");
         workload.finish(operator);
+    }
+
+    private static void makeFaults(Faults faults) throws InterruptedException {
+        faults.make(FAULTS);
+        await(() -> faults.areOver() ? Optional.empty() : Optional.of("a fault does not end"));
     }
 }

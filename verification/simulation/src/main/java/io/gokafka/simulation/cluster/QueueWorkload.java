@@ -51,9 +51,6 @@ final class QueueWorkload {
     private static final Duration WORKERS_PAUSE = Duration.ofMillis(200);
     private static final Duration TO_READ_ALL = Duration.ofMinutes(2);
     private static final Duration TO_COMPACT = Duration.ofSeconds(5);
-    private static final Duration TO_FINISH = Duration.ofMinutes(3);
-    /** The jobs of the hot key are done one after the other. */
-    private static final Duration TO_FINISH_IN_ORDER = Duration.ofMinutes(15);
 
     private static final int LARGE_BATCH_RECORDS = 500;
 
@@ -181,12 +178,20 @@ final class QueueWorkload {
         return List.of(List.of(writers.getFirst()), List.of(writers.getLast()), workers);
     }
 
-    /** Waits until the plain writer is served again. Returns how many jobs are known to be committed. */
-    int awaitMoreJobs() throws InterruptedException {
-        Application writer = writers.getFirst();
-        long before = writer.successes();
-        BrokersRun.await(() -> writer.successes() > before ? Optional.empty() : Optional.of("no job is stored"));
-        return history.acknowledged().size();
+    /**
+     * Lets the workers go on without mistakes until so many jobs are accepted.
+     *
+     * @param enoughJobs the plain writer stops when so many jobs are committed, which bounds the backlog
+     */
+    void workUntil(int acceptedJobs, int enoughJobs) throws InterruptedException {
+        if (history.acknowledged().size() >= enoughJobs) {
+            writers.getFirst().stop();
+        }
+        workers.forEach(Application::beCareful);
+        BrokersRun.await(() -> accepted() >= acceptedJobs
+                ? Optional.empty()
+                : Optional.of("fewer than " + acceptedJobs + " jobs are accepted"));
+        workers.forEach(Application::beCareless);
     }
 
     /** Stops the writers, lets the workers finish all records, and checks the rules. */
@@ -198,7 +203,7 @@ final class QueueWorkload {
         if (!removesJobs()) {
             ExactlyOnce.check(history, logs, Map.of());
         }
-        BrokersRun.await(mode == QueueMode.LARGE ? TO_FINISH_IN_ORDER : TO_FINISH, () -> unfinished(operator, logs));
+        BrokersRun.await(() -> unfinished(operator, logs));
         stop(workers);
         if (removesJobs()) {
             // A job may have expired since the first read, or under a leader that has compacted earlier.

@@ -52,6 +52,11 @@ public abstract class Application {
         isCareful = true;
     }
 
+    /** Ends {@link #beCareful}. */
+    public final void beCareless() {
+        isCareful = false;
+    }
+
     /** Whether to make a mistake now, which happens once in so many times. */
     final boolean blunders(int oneIn) {
         return !isCareful && chance.below(oneIn) == 0;
