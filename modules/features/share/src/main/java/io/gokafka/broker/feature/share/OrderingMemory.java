@@ -31,12 +31,12 @@ final class OrderingMemory {
         return answers;
     }
 
-    /** How many {@linkplain KeyLines#entries entries} a queue may have. Once the shared entries are taken, as many again are left for the queues below an equal part. */
+    /** How many {@linkplain KeyLines#entries entries} a queue may have. Once the shared entries are taken, as many again are left. A queue gets only its part of
+     * what is left, because stuck queues give nothing back, and later queues need room too. */
     long maxEntries(int present) {
-        long equalPart = sharedEntries / (busyQueues.get() + 1);
-        long free = sharedEntries - entries.get();
-        long withinTwiceAsMuch = present + free + sharedEntries;
-        return Math.max(1, Math.clamp(equalPart, present + free, withinTwiceAsMuch));
+        long free = sharedEntries - entries.get() + present;
+        long partOfRest = (free + sharedEntries) / (busyQueues.get() + 1);
+        return Math.max(1, Math.max(free, Math.min(partOfRest, sharedEntries)));
     }
 
     /** Notes a change of one queue's entries. */

@@ -11,15 +11,26 @@ import java.util.SequencedMap;
 final class WorkerShares {
     private static final int MOST_WORKERS = 1_000;
 
-    private record Seen(long nanos, long allowance) {}
+    /** A fetch has work for an eighth of a lock. With the default lock, that work also ends while a planned handover waits. */
+    private static final int FETCHES_IN_LOCK = 8;
+
+    /** A worker's last fetch, which took {@code jobs}. */
+    private record Seen(long nanos, long allowance, long jobs) {}
 
     /** The worker that has not fetched for the longest time comes first. */
     private final SequencedMap<String, Seen> workers = new LinkedHashMap<>();
 
-    /** A worker counts for one lock after its fetch. */
+    /** A worker counts for one lock after its fetch. The time since its last jobs shows its pace. */
     void fetches(String member, Moment now) {
-        workers.putLast(member, new Seen(now.nanos(), allowance(member)));
         long lock = now.config().recordLockDuration().toNanos();
+        long allowance = allowance(member);
+        Seen last = workers.get(member);
+        if (last != null && last.jobs > 0) {
+            // Jobs that outlast their locks would go to a second worker, and lose their order.
+            long nanosForJob = Math.max(1, (now.nanos() - last.nanos) / last.jobs);
+            allowance = Math.clamp(lock / FETCHES_IN_LOCK / nanosForJob, 1, allowance);
+        }
+        workers.putLast(member, new Seen(now.nanos(), allowance, 0));
         while (workers.size() > MOST_WORKERS
                 || now.nanos() - workers.sequencedValues().getFirst().nanos > lock) {
             workers.pollFirstEntry();
@@ -33,7 +44,7 @@ final class WorkerShares {
 
     /** A worker's allowance begins at one job and doubles, because the first worker fetches before the other workers are known. */
     void took(String member, long jobs) {
-        workers.computeIfPresent(member, (_, seen) -> new Seen(seen.nanos, Math.max(seen.allowance, 2 * jobs)));
+        workers.computeIfPresent(member, (_, seen) -> new Seen(seen.nanos, Math.max(seen.allowance, 2 * jobs), jobs));
     }
 
     void left(String member) {

@@ -70,6 +70,36 @@ final class KeyOrderTest {
         assertEquals(1, memory.maxEntries(0));
     }
 
+    @Test
+    void stuckQueuesLeaveRoomForALaterQueue() {
+        OrderingMemory memory = new OrderingMemory(new MemoryAccount(512 << 20));
+        for (int queue = 0; queue < 32; queue++) {
+            memory.count(0, (int) Math.min(ShareServices.MOST_RANGES, memory.maxEntries(0)));
+        }
+
+        assertTrue(memory.maxEntries(0) > 100);
+    }
+
+    @Test
+    void aWorkerGetsOnlyTheJobsThatItFinishesWellWithinTheirLocks() {
+        assertEquals(1_000, settledShare(1));
+        assertEquals(18, settledShare(200));
+        assertEquals(1, settledShare(20_000));
+    }
+
+    private static long settledShare(long millisForJob) {
+        WorkerShares workers = new WorkerShares();
+        long millis = 0;
+        long share = 0;
+        for (int fetch = 0; fetch < 20; fetch++) {
+            workers.fetches("ann", Moments.at(millis, CONFIG, 100));
+            share = workers.share("ann", 1_000);
+            workers.took("ann", share);
+            millis += share * millisForJob;
+        }
+        return share;
+    }
+
     private static final class History {
         private record Pending(SharePartition.Change change, List<Range> ranges, Runnable answer) {}
 
