@@ -30,7 +30,8 @@ final class KeyWaitViews {
         OptionalLong blocked = QueueSummary.blocked(queue.partitions());
         return "\nOrder:        by key\nBlocked:      "
                 + (blocked.isPresent()
-                        ? Amounts.plural(blocked.getAsLong(), "job") + " behind an earlier job of the same key"
+                        ? Amounts.plural(blocked.getAsLong(), "job")
+                                + " behind an earlier job of the same key, as far as the leaders have read ahead"
                         : "unknown while a partition has no worker or no leader");
     }
 

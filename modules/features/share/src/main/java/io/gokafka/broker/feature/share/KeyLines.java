@@ -3,6 +3,8 @@ package io.gokafka.broker.feature.share;
 import io.gokafka.api.request.KeyWaits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * The unfinished jobs of a partition, in one line for each key. Only the first job of a line may be delivered. Consecutive offsets of one key take
@@ -108,21 +111,20 @@ final class KeyLines {
         return taken;
     }
 
-    /** While further jobs find no room, a key with a quarter of all entries holds up the other keys. */
+    /** While further jobs find no room, a key with over a quarter of all entries holds up the other keys. Its line counts as the longest. */
     KeyWaits waits(boolean lacksRoom) {
-        long blocked = 0;
-        long longest = 0;
-        long blocking = -1;
-        long mostRuns = 0;
-        for (Map.Entry<Long, Line> each : byFirstJob.entrySet()) {
-            Line line = each.getValue();
-            blocked += line.waitingJobs;
-            mostRuns = Math.max(mostRuns, line.waiting.size());
-            if (line.waitingJobs > longest) {
-                longest = line.waitingJobs;
-                blocking = each.getKey();
-            }
+        long blocked =
+                byFirstJob.values().stream().mapToLong(line -> line.waitingJobs).sum();
+        if (blocked == 0) {
+            return new KeyWaits(0, 0, -1, false);
         }
-        return new KeyWaits(blocked, longest, blocking, lacksRoom && 4 * mostRuns > entries());
+        Map.Entry<Long, Line> mostRuns = longestBy(line -> line.waiting.size());
+        boolean holdsUp = lacksRoom && 4 * mostRuns.getValue().waiting.size() > entries();
+        Map.Entry<Long, Line> longest = holdsUp ? mostRuns : longestBy(line -> line.waitingJobs);
+        return new KeyWaits(blocked, longest.getValue().waitingJobs, longest.getKey(), holdsUp);
+    }
+
+    private Map.Entry<Long, Line> longestBy(ToLongFunction<Line> length) {
+        return Collections.max(byFirstJob.entrySet(), Map.Entry.comparingByValue(Comparator.comparingLong(length)));
     }
 }

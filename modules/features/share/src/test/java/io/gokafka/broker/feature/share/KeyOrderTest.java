@@ -57,7 +57,8 @@ final class KeyOrderTest {
             hot.add(offset, OptionalLong.of(offset % 2 * offset));
         }
         assertFalse(even.waits(true).holdsUpOthers());
-        assertEquals(new KeyWaits(499, 499, 0, true), hot.waits(true));
+        LongStream.rangeClosed(1_000, 2_000).forEach(offset -> hot.add(offset, OptionalLong.of(-1)));
+        assertEquals(new KeyWaits(1_499, 499, 0, true), hot.waits(true));
     }
 
     @Test
