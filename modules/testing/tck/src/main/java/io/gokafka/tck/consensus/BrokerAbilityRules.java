@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Each {@link ConsensusAbility} of a whole broker works if the plugin claims it, and else changes nothing. Throttles are in {@link ThrottleRules}. */
@@ -172,6 +173,26 @@ public interface BrokerAbilityRules extends HasCluster {
 
         assertStillLeads(ofStopping.getLast(), ofStopping);
         assertStillLeads(ofUnfit.getLast(), ofUnfit);
+    }
+
+    /** A plugin need not ask {@link ReplicaListener#isReadyToHandBack}. A plugin that asks waits for the answer true, and then hands back. */
+    @Test
+    default void leadershipReturnsOnlyWhenItsLeaderIsReady() {
+        world().addSettings(quickRebalance());
+        var _ = startInSync();
+        Assumptions.assumeTrue(claims(ConsensusAbility.ANNOUNCE_STOP), "needs a plugin that returns leaderships");
+        List<TestReplica> replicas = openPreferringSecond("busy-0");
+        RecordingListener busy = replicas.getLast().listener();
+        busy.setBusy(true);
+        moveToLast(replicas);
+        Await.until(
+                "the plugin asks, or hands back",
+                () -> busy.hasDelayedHandBack() || replicas.get(1).leads());
+        Assumptions.assumeTrue(busy.hasDelayedHandBack(), "needs a plugin that asks before it hands back");
+
+        assertStillLeads(replicas.getLast(), replicas);
+        busy.setBusy(false);
+        Await.until("leadership returns", replicas.get(1)::leads);
     }
 
     private List<TestReplica> openPreferringSecond(String group) {

@@ -18,6 +18,8 @@ public final class RecordingListener implements ReplicaListener {
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private final AtomicInteger inside = new AtomicInteger();
     private final Set<BrokerId> unfit = ConcurrentHashMap.newKeySet();
+    private volatile boolean isBusy;
+    private volatile boolean hasDelayedHandBack;
     private volatile boolean full;
     private volatile boolean hasRefusedRecords;
     private volatile boolean waitsForMore;
@@ -98,6 +100,23 @@ public final class RecordingListener implements ReplicaListener {
     @Override
     public boolean isFitToLead(BrokerId voter) {
         return !unfit.contains(voter);
+    }
+
+    @Override
+    public boolean isReadyToHandBack() {
+        if (isBusy) {
+            hasDelayedHandBack = true;
+            return false;
+        }
+        return true;
+    }
+
+    void setBusy(boolean busy) {
+        isBusy = busy;
+    }
+
+    boolean hasDelayedHandBack() {
+        return hasDelayedHandBack;
     }
 
     void markUnfit(BrokerId voter) {
