@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The command line of the harness. JCommander sets the fields. */
 final class Options {
     @Parameter(names = "--seed", description = "decides workloads and faults; by default drawn, and printed")
-    @Nullable
-    Long seed;
+    @Nullable Long seed;
 
     @Parameter(names = "--seeds", description = "how many runs, with this and the following seeds")
     int seeds = 1;
@@ -70,15 +69,13 @@ final class Options {
     @Parameter(
             names = "--brokers",
             description = "how many brokers the cluster begins with, 1 to 5; by default the seed chooses 3 or 5")
-    @Nullable
-    Integer brokers;
+    @Nullable Integer brokers;
 
     @Parameter(
             names = "--processors",
             description =
                     "how many processors each broker believes it has, 0 for the machine's; by default the seed chooses 0 or 16")
-    @Nullable
-    Integer processors;
+    @Nullable Integer processors;
 
     @Parameter(
             names = "--rate",

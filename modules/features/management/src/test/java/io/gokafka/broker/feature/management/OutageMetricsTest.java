@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.management;
 
-
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.broker.lifecycle.WholeBrokers;
 import io.gokafka.tck.consensus.Await;
