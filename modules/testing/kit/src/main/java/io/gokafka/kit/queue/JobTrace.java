@@ -8,12 +8,19 @@ import io.gokafka.kit.queue.QueueHistory.Job;
 import io.gokafka.kit.queue.QueueHistory.Letter;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** All that a history has about one job. */
-record JobTrace(Job job, List<Delivery> deliveries, List<Letter> letters) {
+/**
+ * All that a history has about one job.
+ *
+ * @param isSuperseded whether a compacted topic has a later job of the key. Replicas are compacted at different times,
+ *     so the job may have expired on one leader, although the final log of another leader has the job
+ */
+record JobTrace(Job job, List<Delivery> deliveries, List<Letter> letters, boolean isSuperseded) {
     /** How a job can end. */
     enum End {
         ACCEPTED,
@@ -26,9 +33,17 @@ record JobTrace(Job job, List<Delivery> deliveries, List<Letter> letters) {
     static List<JobTrace> allOf(QueueHistory history) {
         var deliveries = history.deliveries().stream().collect(Collectors.groupingBy(Delivery::job));
         var letters = history.letters().stream().collect(Collectors.groupingBy(Letter::job));
+        Function<Job, List<?>> line = job -> List.of(job.partition(), job.key());
+        Map<List<?>, Long> lastOffsets = history.jobs().stream()
+                .filter(job ->
+                        history.allows(Allowance.UNSEEN_JOBS) && job.key().isPresent() && !job.aborted())
+                .collect(Collectors.toMap(line, Job::offset, Math::max));
         return history.jobs().stream()
                 .map(job -> new JobTrace(
-                        job, deliveries.getOrDefault(job.id(), List.of()), letters.getOrDefault(job.id(), List.of())))
+                        job,
+                        deliveries.getOrDefault(job.id(), List.of()),
+                        letters.getOrDefault(job.id(), List.of()),
+                        job.offset() < lastOffsets.getOrDefault(line.apply(job), Long.MIN_VALUE)))
                 .toList();
     }
 
@@ -94,7 +109,7 @@ record JobTrace(Job job, List<Delivery> deliveries, List<Letter> letters) {
         if (mayBeDead(history) && !history.settings().hasLetters()) {
             possible.add(End.DROPPED);
         }
-        if (job.removed()) {
+        if (job.removed() || isSuperseded) {
             possible.add(End.EXPIRED);
         }
         return possible;

@@ -136,6 +136,13 @@ class KeyRulesTest {
         assertEquals(List.of(second), new JobKeys(1, 1, false).jobs(List.of(second), deliveries));
     }
 
+    @Test
+    void onlyASupersededJobOfACompactedTopicMayStayUndelivered() {
+        assertEquals(2, check().violations().size());
+        allowances.add(Allowance.UNSEEN_JOBS);
+        assertEquals(1, check().violations().size());
+    }
+
     private Job write(int partition, Optional<String> key) {
         jobs.add(Job.stored("job" + jobs.size(), partition, jobs.size(), 0).withKey(key));
         return jobs.getLast();
