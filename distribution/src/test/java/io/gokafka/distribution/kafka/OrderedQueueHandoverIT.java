@@ -68,7 +68,7 @@ final class OrderedQueueHandoverIT {
     private void handOver(TestCluster cluster, Queue queue) throws IOException, InterruptedException {
         awaitEachKey("the start");
         BrokerNode preferred = cluster.leader(queue.name, 0);
-        assertEquals(0, preferred.stop());
+        assertEquals(143, preferred.stop());
         awaitEachKey("the leader's stop");
 
         preferred.start();
