@@ -280,9 +280,10 @@ final class AssignmentTest {
     void aBrokerSaysThatItLeadsOnlyWhatItLeadsNow() {
         world.createTopic("t", 1);
         Await.until("it is reported", () -> !world.metadata.image().leaders().isEmpty());
+        // The report can precede the end of the opening, and a broker is named while it opens the partition.
+        Await.until("the partition is open", world.hosted::areAllOpen);
         world.consensus.leadWhenTold();
         world.restartPartitions();
-        // Until it has opened the partition again it is named, so that clients ask it.
         Await.until("nobody leads", () -> toldLeader().isEmpty());
     }
 
