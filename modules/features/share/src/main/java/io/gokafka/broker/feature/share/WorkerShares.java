@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.broker.feature.share.SharePartition.Moment;
+import io.gokafka.broker.partition.HandoverGate;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
@@ -11,8 +12,11 @@ import java.util.SequencedMap;
 final class WorkerShares {
     private static final int MOST_WORKERS = 1_000;
 
-    /** A fetch has work for an eighth of a lock. With the default lock, that work also ends while a planned handover waits. */
+    /** A fetch has work for an eighth of a lock at most. */
     private static final int FETCHES_IN_LOCK = 8;
+
+    /** The work of a fetch also ends while a planned handover waits, however long the lock is. */
+    private static final long LONGEST_WORK_NANOS = HandoverGate.LONGEST_WAIT.toNanos() * 3 / 4;
 
     /** A worker's last fetch, which took {@code jobs}. */
     private record Seen(long nanos, long allowance, long jobs) {}
@@ -28,7 +32,8 @@ final class WorkerShares {
         if (last != null && last.jobs > 0) {
             // Jobs that outlast their locks would go to a second worker, and lose their order.
             long nanosForJob = Math.max(1, (now.nanos() - last.nanos) / last.jobs);
-            allowance = Math.clamp(lock / FETCHES_IN_LOCK / nanosForJob, 1, allowance);
+            long workNanos = Math.min(lock / FETCHES_IN_LOCK, LONGEST_WORK_NANOS);
+            allowance = Math.clamp(workNanos / nanosForJob, 1, allowance);
         }
         workers.putLast(member, new Seen(now.nanos(), allowance, 0));
         while (workers.size() > MOST_WORKERS

@@ -83,17 +83,24 @@ final class KeyOrderTest {
 
     @Test
     void aWorkerGetsOnlyTheJobsThatItFinishesWellWithinTheirLocks() {
-        assertEquals(1_000, settledShare(1));
-        assertEquals(18, settledShare(200));
-        assertEquals(1, settledShare(20_000));
+        assertEquals(1_000, settledShare(1, Moments.LOCK));
+        assertEquals(18, settledShare(200, Moments.LOCK));
+        assertEquals(10, settledShare(200, Duration.ofSeconds(16)));
+        assertEquals(1, settledShare(20_000, Moments.LOCK));
     }
 
-    private static long settledShare(long millisForJob) {
+    @Test
+    void aLongLockGivesAWorkerNoMoreJobsThanAHandoverWaitsFor() {
+        assertEquals(18, settledShare(200, Duration.ofHours(1)));
+    }
+
+    private static long settledShare(long millisForJob, Duration lock) {
+        ShareGroupConfig config = Moments.config(lock, 5, 1_000, Duration.ZERO, false);
         WorkerShares workers = new WorkerShares();
         long millis = 0;
         long share = 0;
         for (int fetch = 0; fetch < 20; fetch++) {
-            workers.fetches("ann", Moments.at(millis, CONFIG, 100));
+            workers.fetches("ann", Moments.at(millis, config, 100));
             share = workers.share("ann", 1_000);
             workers.took("ann", share);
             millis += share * millisForJob;

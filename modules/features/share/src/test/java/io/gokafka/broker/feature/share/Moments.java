@@ -16,10 +16,15 @@ final class Moments {
     private Moments() {}
 
     static ShareGroupConfig config(int deliveryLimit, int maxLocks, Duration backoff, boolean hasDeadLetterTopic) {
+        return config(LOCK, deliveryLimit, maxLocks, backoff, hasDeadLetterTopic);
+    }
+
+    static ShareGroupConfig config(
+            Duration lock, int deliveryLimit, int maxLocks, Duration backoff, boolean hasDeadLetterTopic) {
         return new ShareGroupConfig(
                 Duration.ofSeconds(45),
                 Duration.ofSeconds(5),
-                LOCK,
+                lock,
                 deliveryLimit,
                 maxLocks,
                 new ShareGroupConfig.OffsetReset.Earliest(),
