@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -113,6 +114,11 @@ public enum ShareGroupSetting {
     /** The setting of a name. */
     public static Optional<ShareGroupSetting> find(String key) {
         return Arrays.stream(values()).filter(each -> each.key.equals(key)).findFirst();
+    }
+
+    /** Whether a group's own settings order its jobs by key. The mode has no default in the broker's settings. */
+    public static boolean isOrderedByKey(Map<String, String> own) {
+        return own.getOrDefault(ORDERING_MODE.key, "").strip().equals("key");
     }
 
     /** The setting's name. */

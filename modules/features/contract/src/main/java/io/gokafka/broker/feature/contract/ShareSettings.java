@@ -166,7 +166,7 @@ public final class ShareSettings {
                 time(ShareGroupSetting.MAX_RETRY_BACKOFF, own),
                 Optional.of(text(ShareGroupSetting.DEAD_LETTER_TOPIC, own)).filter(name -> !name.isEmpty()),
                 Boolean.parseBoolean(text(ShareGroupSetting.DEAD_LETTER_COPY, own)),
-                text(ShareGroupSetting.ORDERING_MODE, own).equals("key"));
+                ShareGroupSetting.isOrderedByKey(own));
     }
 
     private String text(ShareGroupSetting setting, Map<String, String> own) {

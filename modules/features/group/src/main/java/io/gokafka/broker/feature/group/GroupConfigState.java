@@ -132,8 +132,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
             List<Finding> findings) {
         for (String name : List.copyOf(there.keySet())) {
             refusal(() -> rules.checkName(name)).ifPresent(reason -> {
-                boolean losesOrder = name.equals(MODE)
-                        && texts(there).getOrDefault(MODE, "").strip().equals("key");
+                boolean losesOrder = name.equals(MODE) && ShareGroupSetting.isOrderedByKey(texts(there));
                 there.remove(name);
                 findings.add(
                         losesOrder

@@ -83,11 +83,8 @@ final class QueueCalls {
 
     /** From the settings, because a group that has used no partition has no figures. */
     private static boolean isOrderedByKey(Call call) {
-        Map<String, String> settings =
-                call.backend().image().get().groupConfigs().getOrDefault(call.name(), Map.of());
-        return settings.getOrDefault(ShareGroupSetting.ORDERING_MODE.key(), "")
-                .strip()
-                .equals("key");
+        return ShareGroupSetting.isOrderedByKey(
+                call.backend().image().get().groupConfigs().getOrDefault(call.name(), Map.of()));
     }
 
     private static List<Line> longestLines(Call call, List<QueueFigures> figures) {
