@@ -1,6 +1,7 @@
 package io.gokafka.distribution.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.broker.state.FeatureLevel;
@@ -77,7 +78,13 @@ class RollingUpgradeIT {
             before.write();
             Kafka kafka = Kafka.of(cluster);
             try (SteadyProducer producer = new SteadyProducer(kafka, kafka.topic(3))) {
-                roll(cluster, Image.built(), HOLD);
+                restart(cluster, cluster.node(0), Image.built(), HOLD);
+                if (release == Release.FORMAT_5) {
+                    assertOrderedQueueIsRefused(cluster);
+                }
+                for (BrokerNode node : cluster.nodes().subList(1, 3)) {
+                    restart(cluster, node, Image.built(), HOLD);
+                }
                 before.check();
                 held.write();
                 assertEquals(release.level, Release.levelOf(cluster));
@@ -113,6 +120,14 @@ class RollingUpgradeIT {
         }
     }
 
+    /** An old leader would deliver the jobs in any order. */
+    private static void assertOrderedQueueIsRefused(TestCluster cluster) throws Exception {
+        Image.Result refusal = cluster.attempt("queues", "create", "in-order", "--ordered-by-key");
+        assertEquals(1, refusal.exit(), refusal::toString);
+        assertTrue(refusal.err().contains("ordered by key need feature level 18"), refusal::toString);
+        assertFalse(cluster.run("topics", "list").contains("in-order"));
+    }
+
     /** An old leader would refuse the restored records, after {@code --replace} has deleted the topic. */
     private static void assertRestoreWaitsForTheLevel(TestCluster cluster) throws Exception {
         String refusal =
@@ -132,19 +147,23 @@ class RollingUpgradeIT {
                 node::logText);
     }
 
-    /** The last broker is killed, so that the next version finds an unfinished journal. */
     private static void roll(TestCluster cluster, Image version, String... flags) throws Exception {
         for (BrokerNode node : cluster.nodes()) {
-            if (node.equals(cluster.nodes().getLast())) {
-                node.kill();
-            } else {
-                node.stop();
-            }
-            node.use(version);
-            node.start(flags);
-            cluster.awaitReady(node);
-            awaitAllInSync(cluster);
+            restart(cluster, node, version, flags);
         }
+    }
+
+    /** The last broker is killed, so that the next version finds an unfinished journal. */
+    private static void restart(TestCluster cluster, BrokerNode node, Image version, String... flags) throws Exception {
+        if (node.equals(cluster.nodes().getLast())) {
+            node.kill();
+        } else {
+            node.stop();
+        }
+        node.use(version);
+        node.start(flags);
+        cluster.awaitReady(node);
+        awaitAllInSync(cluster);
     }
 
     /** Stops the broker with RocksDB, asks for the shared log, and starts the broker again. Returns what the command has said. */
