@@ -279,10 +279,16 @@ public final class BrokerWorld implements AutoCloseable {
     public void createTopic(String name, int partitions, int replicas) {
         Await.result(send(new CreateTopic(name, partitions, replicas, Map.of(), false)));
         if (replicas == consensus.reachable().size()) {
-            Await.until(
-                    "the partitions are open",
-                    () -> hosted.find(name, partitions - 1).isPresent());
+            for (int partition = 0; partition < partitions; partition++) {
+                awaitBegun(name, partition);
+            }
         }
+    }
+
+    /** Waits until a new partition takes markers and share fetches. The answer to its creation may come earlier. */
+    public void awaitBegun(String topic, int partition) {
+        HostedPartition open = Await.value("the partition is open", () -> hosted.find(topic, partition));
+        Await.until("the host has noted the first leader", open.replica()::hasBegun);
     }
 
     /** Creates a topic of one partition that nobody leads yet: the answer, which comes once it can be used, is not waited for. */

@@ -63,12 +63,7 @@ final class QueueStallTest extends QueueFixture {
 
     private void addPartition() {
         ask(new CreatePartitions(TOPIC, 2, List.of(), false));
-        Await.until(
-                "the new partition has a leader",
-                () -> world.hosted
-                        .find(TOPIC, 1)
-                        .filter(added -> added.replica().isLeaderReady())
-                        .isPresent());
+        world.awaitBegun(TOPIC, 1);
     }
 
     private void joinBoth() {
