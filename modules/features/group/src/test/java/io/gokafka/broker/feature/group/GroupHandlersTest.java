@@ -41,6 +41,8 @@ final class GroupHandlersTest {
                 "the group has a coordinator",
                 () -> failure(new FindCoordinator(GROUP)).isEmpty());
         Await.until("it is ready", () -> failure(commit).isEmpty());
+        // A list also needs the coordinator of the other partition.
+        Await.until("all are ready", () -> failure(new ListGroups()).isEmpty());
     }
 
     @AfterEach
