@@ -260,8 +260,8 @@ final class PartitionHostTest extends HostFixture {
     @Test
     void byMetadataFromBeforeTheStartNoReplicaIsDeleted() {
         createReplicated("orders");
+        world.metadata.heardOf(Long.MAX_VALUE); // before the move, which starts a pass of the host
         moveToOther("orders");
-        world.metadata.heardOf(Long.MAX_VALUE);
         world.group("orders", 0).learn(OTHER);
         world.beginTopic("payments"); // looked at after "orders"
         assertTrue(world.hosted.find("orders", 0).isPresent());
