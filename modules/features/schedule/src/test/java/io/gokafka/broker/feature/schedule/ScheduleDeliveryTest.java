@@ -100,7 +100,7 @@ final class ScheduleDeliveryTest extends ScheduleFixture {
 
         Await.until("the free record", () -> values().contains("free"));
         assertEquals(List.of("free"), values());
-        assertTrue(list().problem().contains("end of a transaction"));
+        Await.until("the other records wait", () -> list().problem().contains("end of a transaction"));
         first.accept(true);
         second.accept(false);
         assertDelivered("free", "kept");
@@ -164,7 +164,7 @@ final class ScheduleDeliveryTest extends ScheduleFixture {
         assertTrue(broker.context().warnings().get().toString().contains("gokafka schedules list"));
         createTarget();
         assertDelivered("waited");
-        assertEquals("", list().problem());
+        Await.until("the problem has ended", () -> list().problem().isEmpty());
     }
 
     @Test
