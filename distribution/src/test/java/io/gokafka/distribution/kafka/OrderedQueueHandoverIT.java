@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -42,6 +43,7 @@ final class OrderedQueueHandoverIT {
 
     private final AtomicIntegerArray finished = new AtomicIntegerArray(KEYS);
     private final List<String> faults = new CopyOnWriteArrayList<>();
+    private final CountDownLatch polling = new CountDownLatch(WORKERS);
     private volatile boolean isOver;
 
     @Test
@@ -106,8 +108,11 @@ final class OrderedQueueHandoverIT {
                     faults.addAll(Queue.commit(worker));
                 }
             }
-            worker.commitSync(); // closing would release the jobs of the last poll
+            // Closing releases the jobs of an unfinished fetch. Another worker would see a second delivery.
+            polling.countDown();
+            Await.until("no worker polls", Kafka.PATIENCE, () -> polling.getCount() == 0);
         } catch (RuntimeException e) {
+            polling.countDown();
             faults.add("a worker has failed: " + e);
         }
     }
