@@ -49,7 +49,10 @@ final class OrderedQueueHandoverIT {
     @Test
     void plannedHandoversRepeatNoJobAndPauseNoKey(@TempDir Path folder) throws IOException, InterruptedException {
         try (TestCluster cluster = TestCluster.ofThree(
-                        folder, "group-share-max-record-lock-duration=1h", "group-share-record-lock-duration=1h");
+                        folder,
+                        "avoid-suspect-brokers=false", // a suspect hands over without a wait for its jobs
+                        "group-share-max-record-lock-duration=1h",
+                        "group-share-record-lock-duration=1h");
                 Queue queue = new Queue(Kafka.of(cluster), "jobs", 1, "share.ordering.mode", "key");
                 ExecutorService workers = Executors.newFixedThreadPool(WORKERS)) {
             fill(queue);
