@@ -9,10 +9,14 @@ import io.gokafka.client.Producer;
 import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.QueueConfig;
+import io.gokafka.client.QueueConsumer;
+import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("ci")
 class BlockingKeyIT {
     private static final String KEY = "secret-customer";
+    private static final String LINE = "\"longestLine\":2,\"blockingOffset\":0";
 
     @Test
     void onlyAUserWhoMayReadTheTopicSeesTheKey(SecureCluster cluster) throws Exception {
@@ -33,19 +38,32 @@ class BlockingKeyIT {
         cluster.gokafka("queues", "create", queue, "--partitions", "1");
         cluster.gokafka("groups", "alter", queue, "--config", "share.ordering.mode=key");
         try (GokafkaClient client = cluster.grpc(asOwner)) {
-            holdFirstOfThree(client, queue, KEY);
-            String shown = cluster.gokafka("queues", "describe", queue);
-            assertTrue(shown.contains(KEY), shown);
+            QueueConsumer worker = holdFirstOfThree(client, queue, KEY);
+            var _ = askUntil(KEY, worker, () -> cluster.gokafka("queues", "describe", queue));
 
-            String hidden = describeAs(cluster, watcher, queue);
-            String page = cluster.https(cluster.brokers.node(0), "/api/v1/queues/" + queue, asWatcher)
-                    .body();
-            assertTrue(page.contains("\"mayRead\":false"), page);
-            for (String answer : List.of(hidden, page)) {
-                assertTrue(answer.contains("\"longestLine\":2,\"blockingOffset\":0"), answer);
-                assertFalse(answer.contains(KEY), answer);
-            }
+            String hidden = askUntil(LINE, worker, () -> describeAs(cluster, watcher, queue));
+            String pages = askUntil(
+                    LINE,
+                    worker,
+                    () -> cluster.https(cluster.brokers.node(0), "/api/v1/queues/" + queue, asWatcher)
+                            .body());
+            assertTrue(pages.contains("\"mayRead\":false"), pages);
+            assertFalse(hidden.contains(KEY), hidden);
+            assertFalse(pages.contains(KEY), pages);
         }
+    }
+
+    /** Returns all answers. The figures lack the line when the leader answers late, or has not loaded the queue. */
+    private static String askUntil(String wanted, QueueConsumer worker, Callable<String> question) {
+        StringBuilder answers = new StringBuilder();
+        Await.until(() -> wanted + " is in: " + answers, Kafka.PATIENCE, () -> {
+            if (!answers.isEmpty()) {
+                var _ = worker.receive(Duration.ofSeconds(2)); // a new leader loads the queue at the first fetch
+            }
+            answers.append(question.call());
+            return answers.indexOf(wanted) >= 0;
+        });
+        return answers.toString();
     }
 
     private static String describeAs(SecureCluster cluster, String user, String queue) throws Exception {
@@ -58,14 +76,14 @@ class BlockingKeyIT {
     }
 
     /** Sends three jobs of one key, and takes the first job. The worker ends with the client. */
-    static void holdFirstOfThree(GokafkaClient client, String queue, String key) throws Exception {
+    static QueueConsumer holdFirstOfThree(GokafkaClient client, String queue, String key) throws Exception {
         try (Producer producer = client.producer(ProducerConfig.defaults())) {
             for (int i = 0; i < 3; i++) {
                 producer.send(ProducerRecord.of(queue, key, "job")).get();
             }
         }
-        assertTrue(client.queueConsumer(QueueConfig.of(queue, queue))
-                .receive(Kafka.PATIENCE)
-                .isPresent());
+        QueueConsumer worker = client.queueConsumer(QueueConfig.of(queue, queue));
+        assertTrue(worker.receive(Kafka.PATIENCE).isPresent());
+        return worker;
     }
 }
