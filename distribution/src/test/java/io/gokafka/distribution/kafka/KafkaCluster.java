@@ -64,7 +64,7 @@ final class KafkaCluster implements ParameterResolver {
             try {
                 Path directory = Files.createTempDirectory("gokafka-kafka-it");
                 TestCluster cluster = TestCluster.ofThree(directory, SETTINGS);
-                return new Shared(new Kafka(bootstrap(cluster), Optional.of(cluster)), cluster, directory);
+                return new Shared(Kafka.ofSteady(cluster), cluster, directory);
             } catch (IOException e) {
                 throw new AssertionError("the cluster does not start", e);
             }
