@@ -52,7 +52,7 @@ class RepairIT {
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             List<String> sent = new ArrayList<>(produce(client, "first", RECORDS));
-            BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
+            BrokerNode leader = awaitPreferredLeader(cluster, client);
 
             for (Damage damage : List.<Damage>of(RepairIT::flipABit, Files::delete, RepairIT::cut, RepairIT::zeroAPage)
                     .subList(0, DAMAGES)) {
@@ -70,7 +70,7 @@ class RepairIT {
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             List<String> sent = new ArrayList<>(produce(client, "first", 100));
-            BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
+            BrokerNode leader = awaitPreferredLeader(cluster, client);
 
             for (Damage damage : List.<Damage>of(RepairIT::cut, RepairIT::zeroAPage, RepairIT::flipABit, Files::delete)
                     .subList(0, DAMAGES)) {
@@ -102,6 +102,15 @@ class RepairIT {
         awaitLeading(cluster, node);
         assertEquals(all, Values.read(client, PARTITION, all.size()));
         return meanwhile;
+    }
+
+    /** Another replica wins the first election when the preferred replica opens late. */
+    private static BrokerNode awaitPreferredLeader(TestCluster cluster, GokafkaClient client) {
+        var topic = client.topics().describe(PARTITION.topic());
+        var partition = topic.partitions().getFirst();
+        BrokerNode preferred = cluster.node(partition.replicas().getFirst());
+        awaitLeading(cluster, preferred);
+        return preferred;
     }
 
     private static void awaitLeading(TestCluster cluster, BrokerNode node) {
