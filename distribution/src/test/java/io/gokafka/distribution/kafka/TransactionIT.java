@@ -167,7 +167,7 @@ class TransactionIT {
     void transactionThatIsOpenForTooLongIsAborted() {
         String topic = kafka.topic(1);
         try (KafkaProducer<String, String> slow =
-                kafka.producer("transactional.id", Kafka.name("t"), "transaction.timeout.ms", 500)) {
+                kafka.producer("transactional.id", Kafka.name("t"), "transaction.timeout.ms", 3000)) {
             slow.initTransactions();
             slow.beginTransaction();
             send(slow, topic, "late");
