@@ -20,6 +20,8 @@ from pods import DOMAIN, NAMESPACE
 CHART = PROJECT / "deploy/helm/gokafka"
 KCAT = ["kcat", "-b", f"{DOMAIN}:9092", "-t", "orders", "-m", "30"]
 RELEASED = "dc457a60"
+# The last release whose chart had no checks. A new release does not change this commit.
+EARLIER_CHART = "980629bd"
 TIMEOUT_SECONDS = 400
 
 
@@ -68,10 +70,10 @@ class KubernetesTest(MachineTest):
         self.await_rollout()
         self.create_topic()
 
-    def released_chart(self):
+    def earlier_chart(self):
         folder = self.machine.folder
-        run("git", "-C", PROJECT, "archive", "-o", folder / "released.tar", RELEASED, "deploy/helm")
-        run("tar", "-xf", folder / "released.tar", "-C", folder)
+        run("git", "-C", PROJECT, "archive", "-o", folder / "chart.tar", EARLIER_CHART, "deploy/helm")
+        run("tar", "-xf", folder / "chart.tar", "-C", folder)
         return folder / "deploy/helm/gokafka"
 
     def create_topic(self):

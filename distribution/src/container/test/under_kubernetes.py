@@ -172,11 +172,11 @@ class FullVolumes(KubernetesTest):
 
 class ReleasedChart(KubernetesTest):
     def test_an_installation_takes_the_new_chart_and_then_the_new_image(self):
-        self.step("install the released chart and image")
+        self.step("install the earlier chart and the released image")
         folder = self.machine.folder
         run("cp", "-RH", PROJECT / "distribution/target/released" / RELEASED, folder)  # the pods' user may not reach the clone
         self.kubelet.installations[f"gokafka:{RELEASED}"] = folder / RELEASED
-        self.install(f"image.tag={RELEASED}", chart=self.released_chart())
+        self.install(f"image.tag={RELEASED}", chart=self.earlier_chart())
         with self.load():
             self.step("the checks hold in the first upgrade")
             self.assert_refused("would drop gokafka-2", self.sync, "replicas=2")

@@ -67,8 +67,8 @@ class WithHelm(ChecksTest):
         self.assertIn("kubectl delete pod gokafka-0 gokafka-1", self.kubelet.job_log)
         self.until("two pods have old values", lambda: run(*listing, "-o=name").split() == ["pod/gokafka-0", "pod/gokafka-1"])
 
-    def test_an_installation_of_the_released_chart_mends_its_first_pod_alone(self):
-        self.install(chart=self.released_chart())
+    def test_an_installation_of_the_earlier_chart_mends_its_first_pod_alone(self):
+        self.install(chart=self.earlier_chart())
         self.lose_first_pod()
         before = self.containers()[1:]
         refusal = self.assert_refused("two updates", self.upgrade, "updateStrategy.type=OnDelete")
