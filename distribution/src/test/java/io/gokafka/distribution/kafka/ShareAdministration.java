@@ -189,7 +189,7 @@ final class ShareAdministration {
             Stream<String> defaults = queue.settings().entrySet().stream()
                     .filter(each -> each.getKey().matches("(share|errors)\\..*"))
                     .filter(each -> !each.getKey()
-                            .matches("share\\.(retry|queue|assignor)\\..*")) // ours, and one that Kafka hides
+                            .matches("share\\.(retry|queue|ordering|assignor)\\..*")) // ours, and one that Kafka hides
                     .map(Object::toString)
                     .sorted();
             Stream<String> refusals = Stream.of(
