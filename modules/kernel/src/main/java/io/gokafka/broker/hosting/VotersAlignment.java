@@ -134,7 +134,7 @@ final class VotersAlignment {
                         .min(Comparator.comparing(replica::isEvicted)))
                 .map(successor -> replica.handOver(successor, HandoverGate.LONGEST_WAIT)
                         .exceptionallyCompose(_ -> removeSelf(key, change)))
-                .orElseGet(() -> removeSelf(key, change));
+                .orElseGet(() -> replica.handoverGate().pass(HandoverGate.LONGEST_WAIT, () -> removeSelf(key, change)));
     }
 
     /** Without a successor that takes over, the move still ends. */

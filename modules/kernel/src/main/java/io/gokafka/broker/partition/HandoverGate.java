@@ -18,7 +18,7 @@ public final class HandoverGate {
     /** A handover waits so long at most. */
     public static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
-    /** The gate stays closed so long after the last question, which is enough for the handover itself. */
+    /** The gate stays closed so long after the last question. */
     private static final long LEASE_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** A handover that fails again and again closes the gate only once in this time. */
@@ -78,10 +78,10 @@ public final class HandoverGate {
         return work.stream().anyMatch(BooleanSupplier::getAsBoolean);
     }
 
-    /** Begins a handover once it {@linkplain #mayPass may pass}, and returns its outcome. */
-    CompletableFuture<Void> pass(Duration atMost, Supplier<CompletableFuture<Void>> handover) {
+    /** For the kernel: begins a handover when the work has ended, or after {@code atMost}. Returns the handover's outcome. */
+    public CompletableFuture<Void> pass(Duration atMost, Supplier<CompletableFuture<Void>> handover) {
         if (mayPass(atMost)) {
-            return handover.get();
+            return keepClosedDuring(handover);
         }
         CompletableFuture<Boolean> passed = new CompletableFuture<>();
         Thread.ofVirtual().name("handover-gate").start(() -> {
@@ -94,6 +94,20 @@ public final class HandoverGate {
                 passed.completeExceptionally(e);
             }
         });
-        return passed.thenCompose(_ -> handover.get());
+        return passed.thenCompose(_ -> keepClosedDuring(handover));
+    }
+
+    /** A successor that has to catch up may take longer than the lease. */
+    private CompletableFuture<Void> keepClosedDuring(Supplier<CompletableFuture<Void>> handover) {
+        Closing leased = closing;
+        Closing extended = new Closing(leased.term, leased.since, leased.until + LONGEST_WAIT.toNanos());
+        closing = extended;
+        CompletableFuture<Void> outcome = handover.get();
+        var _ = outcome.whenComplete((_, _) -> {
+            if (extended.equals(closing)) {
+                closing = leased;
+            }
+        });
+        return outcome;
     }
 }

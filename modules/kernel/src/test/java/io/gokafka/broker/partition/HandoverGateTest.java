@@ -47,6 +47,17 @@ final class HandoverGateTest {
     }
 
     @Test
+    void aSlowHandoverKeepsTheGateClosedUntilTheHandoverFails() {
+        isBusy.set(false);
+        CompletableFuture<Void> handover = new CompletableFuture<>();
+        var _ = gate.pass(LONG, () -> handover);
+        seconds.set(3);
+        assertTrue(gate.isClosing());
+        handover.completeExceptionally(new IllegalStateException("the successor has not caught up"));
+        assertFalse(gate.isClosing());
+    }
+
+    @Test
     void theGateOpensWhenAHandoverIsGivenUp() {
         assertFalse(gate.mayPass(LONG));
         seconds.set(1);
