@@ -73,6 +73,7 @@ class FirstHourIT {
     }
 
     @Test
+    @Tag("long")
     void examplesOfTheJavaClientRun() throws Exception {
         Process sender = example("SendOrders");
         assertTrue(sender.waitFor(60, TimeUnit.SECONDS));

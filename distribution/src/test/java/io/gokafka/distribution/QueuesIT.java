@@ -45,6 +45,7 @@ class QueuesIT {
     private Path directory;
 
     @Test
+    @Tag("long")
     void theGuideWorksAsItIsWritten() throws Exception {
         String guide = Files.readString(CLONE.resolve("docs/guides/queues.md"));
         List<String> outputs = new ArrayList<>();

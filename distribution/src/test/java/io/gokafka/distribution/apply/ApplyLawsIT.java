@@ -34,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>Without {@code --force}, no denial is removed.
  * </ul>
  */
-@Tag("ci")
-@Tag("repeated")
+@Tag("long")
 final class ApplyLawsIT {
     private static final int FILES = 3;
     private static final int CHANGES_BY_HAND = 4;

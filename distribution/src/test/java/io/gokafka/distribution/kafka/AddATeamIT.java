@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Executes {@code docs/guides/add-a-team.md}, and takes Kafka's clients and {@code apply} to the team's limits. */
-@Tag("ci")
+@Tag("long")
 final class AddATeamIT {
     private static final String PAGE = "guides/add-a-team.md";
 

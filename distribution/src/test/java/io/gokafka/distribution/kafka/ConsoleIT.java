@@ -106,6 +106,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void scheduledRecordsAreListedByTimeAndCancelled(Kafka kafka) throws Exception {
         String topic = kafka.topic(3, Map.of("cleanup.policy", "compact", "schedule.target", Kafka.name("missing")));
         Instant first = Instant.now().minusSeconds(120);
@@ -144,6 +145,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void aChosenDeadLetterIsSentBack(Kafka kafka) throws Exception {
         String queue = kafka.topic(1);
         for (List<String> command : List.of(
@@ -233,6 +235,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void countsAreDecodedAbortedRecordsAreMarkedAndTheTopicIsEmptied(Kafka kafka) throws Exception {
         String topic = kafka.topic(1);
         try (var producer = new KafkaProducer<>(

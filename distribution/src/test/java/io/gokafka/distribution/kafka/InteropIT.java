@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One log, two protocols: what comes in through gRPC goes out through Kafka's, and the other way. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("ci")
 class InteropIT {
     private final Kafka kafka;
     private final String grpc;

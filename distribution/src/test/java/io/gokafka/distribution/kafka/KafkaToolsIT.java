@@ -49,6 +49,7 @@ class KafkaToolsIT {
     }
 
     @Test
+    @Tag("long")
     void kafkaTopicsCreatesListsDescribesAltersAndDeletes() throws Exception {
         String topic = Kafka.name("tools");
         String created = run(

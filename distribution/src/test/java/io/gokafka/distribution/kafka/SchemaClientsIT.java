@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Unmodified clients of a schema registry write and read all three formats, with a reference and two versions. Each reads the records of the
  * others, and those of {@code produce}. The scripts are {@code registry-clients.js} and {@code registry-clients.py}.
  */
-@Tag("ci")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 class SchemaClientsIT {
     private static final Path INSTALLED = Tools.nodeModules().resolveSibling("registry-clients");

@@ -187,6 +187,7 @@ class SecureClientsIT {
     }
 
     @Test
+    @Tag("long")
     void kafkaJsProducesAndConsumes() throws Exception {
         KafkaJsIT.thereIsKafkaJs();
         assertEquals("offset 3\nread 1 3\n", KafkaJsIT.script(admin, cluster.folder.toString(), new String[] {
@@ -195,6 +196,7 @@ class SecureClientsIT {
     }
 
     @Test
+    @Tag("long")
     void kafkasToolsChangeTheSameUsersRulesAndQuotas() throws Exception {
         String topic = admin.topic(1);
         String acls = "org.apache.kafka.tools.AclCommand";
