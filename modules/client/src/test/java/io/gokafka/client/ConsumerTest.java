@@ -259,6 +259,22 @@ class ConsumerTest {
     }
 
     @Test
+    void backoffThatEndsJustBeforeAPollWaitsDoesNotStallThePoll() {
+        produce(T0, 0, 10);
+        client.groups().commit("g", Map.of(T0, 1L));
+        cluster.dropBefore(T0, 9);
+        for (int micros = 1; micros <= 300; micros++) { // some of these backoffs end at that moment
+            Duration backoff = Duration.ofNanos(micros * 1000L);
+            try (GokafkaClient hasty =
+                            GokafkaClient.connect(FakeCluster.config().withBackoff(backoff, backoff), cluster);
+                    Consumer consumer = hasty.consumer(earliest().withGroup("g"))) {
+                consumer.assign(List.of(T0));
+                assertEquals(values(9, 10), read(consumer, 1));
+            }
+        }
+    }
+
+    @Test
     void consumerOfAGroupGoesOnWhereItCommitted() {
         produce(T0, 0, 100);
         try (Consumer consumer = client.consumer(earliest().withGroup("g").withMaxPollRecords(30))) {

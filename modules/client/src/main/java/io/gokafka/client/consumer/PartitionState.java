@@ -163,7 +163,7 @@ final class PartitionState {
     }
 
     private boolean isReady() {
-        return !isBusy && nanosUntilRetry() <= 0;
+        return !isBusy && nanosUntilRetry(System.nanoTime()) <= 0;
     }
 
     void begin() {
@@ -213,9 +213,9 @@ final class PartitionState {
         retryAt = atOnce && failures <= 3 ? now : now + backoff.nanosAfter(failures);
     }
 
-    /** Nanoseconds until the next attempt may be made; 0 or less when there is nothing to wait for. */
-    long nanosUntilRetry() {
-        return failures == 0 || isBusy ? 0 : retryAt - System.nanoTime();
+    /** Nanoseconds from a {@link System#nanoTime} until the next attempt may be made; 0 or less when there is nothing to wait for. */
+    long nanosUntilRetry(long from) {
+        return failures == 0 || isBusy ? 0 : retryAt - from;
     }
 
     /** The last failure, when there have been nothing but failures for so long; it is then reported, and the time begins anew. */

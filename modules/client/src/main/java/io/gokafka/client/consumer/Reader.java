@@ -179,11 +179,14 @@ final class Reader {
 
     /** Waits until something happens or should be tried again, and acts on it. */
     void await(long nanos) {
+        // A backoff can end after ask() has skipped its partition, and no event would then end the wait.
+        long beforeAsking = System.nanoTime();
         ask();
         long wait = nanos;
         for (PartitionState state : states.values()) {
-            if (state.nanosUntilRetry() > 0) {
-                wait = Math.min(wait, state.nanosUntilRetry());
+            long untilRetry = state.nanosUntilRetry(beforeAsking);
+            if (untilRetry > 0) {
+                wait = Math.min(wait, untilRetry);
             }
         }
         try {
