@@ -48,6 +48,7 @@ class RepairIT {
                         "storage=file",
                         "segment-bytes=1MiB",
                         "storage.file.verify-sealed=true",
+                        "avoid-suspect-brokers=false", // after four kills, a suspect would lead nothing for a minute
                         QUICK_RETURN);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
