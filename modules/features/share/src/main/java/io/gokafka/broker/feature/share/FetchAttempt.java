@@ -8,6 +8,7 @@ import io.gokafka.api.request.ShareFetch.Acquired;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.SharedPartition;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.share.ShareSessionHandler.Acknowledged;
 import io.gokafka.broker.thread.WakeUp;
 import java.time.Duration;
@@ -138,7 +139,11 @@ final class FetchAttempt {
 
     /** Looks at each partition once; true when there is something to answer. */
     private boolean scan() throws InterruptedException {
-        long records = request.maxRecords();
+        ShareGroupConfig config = session.config();
+        long maxRecords = config.isOrderedByKey()
+                ? Math.min(request.maxRecords(), session.pace().maxJobs(services.nanos(), config.recordLockDuration()))
+                : request.maxRecords();
+        long records = maxRecords;
         int bytes = request.maxBytes();
         boolean hasRecords = false;
         boolean hasFailed = false;
@@ -157,12 +162,18 @@ final class FetchAttempt {
                         hasRecords = true;
                         session.giveTurn(part.entry);
                     }
+                } else if (config.isOrderedByKey()) {
+                    // A partition that waits for its turn has not stalled.
+                    queue.ifPresent(waiting -> waiting.noteFetch(request.member()));
                 }
             } catch (RuntimeException e) {
                 fail(part, e);
                 // A client repeats a failed share fetch at once. So a storage error does not end the fetch's wait.
                 hasFailed |= !(e instanceof RequestException failed && failed.code() == ErrorCode.STORAGE_ERROR);
             }
+        }
+        if (hasRecords && config.isOrderedByKey()) {
+            session.pace().took(maxRecords - records, services.nanos());
         }
         return hasRecords || hasFailed;
     }

@@ -140,16 +140,20 @@ final class ShareQueue {
         return services.now(config.get());
     }
 
+    /** A member's fetch includes this queue, even if other queues fill the answer. */
+    void noteFetch(String member) {
+        lastUsed = services.nanos();
+        dispatcher.fetches(member, now());
+    }
+
     /**
      * Acquires records, and adds them to a delivery. What was acquired stays in the delivery when a read fails.
      *
      * @param mayExceed whether a first batch of more than {@code maxBytes} is taken
      */
     void acquire(Delivery delivery, int maxBytes, boolean mayExceed) throws InterruptedException {
-        lastUsed = services.nanos();
-        SharePartition.Moment now = now();
-        dispatcher.fetches(delivery.claim().member(), now);
-        if (!hasWork(now)) {
+        noteFetch(delivery.claim().member());
+        if (!hasWork(now())) {
             return;
         }
         reading.lockInterruptibly();

@@ -61,6 +61,7 @@ final class ShareSession {
     private volatile boolean closed;
     private final AtomicReference<@Nullable WakeUp> waiting = new AtomicReference<>();
     private final AtomicLong turns = new AtomicLong();
+    private final WorkerPace pace = new WorkerPace();
     private long lastUsed;
 
     ShareSession(Id id, String remote, Supplier<ShareGroupConfig> config) {
@@ -80,6 +81,10 @@ final class ShareSession {
 
     ShareGroupConfig config() {
         return config.get();
+    }
+
+    WorkerPace pace() {
+        return pace;
     }
 
     int nextEpoch() {

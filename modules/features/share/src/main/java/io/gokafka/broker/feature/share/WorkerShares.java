@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.broker.feature.share.SharePartition.Moment;
-import io.gokafka.broker.partition.HandoverGate;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
@@ -12,30 +11,16 @@ import java.util.SequencedMap;
 final class WorkerShares {
     private static final int MOST_WORKERS = 1_000;
 
-    /** A fetch has work for an eighth of a lock at most. */
-    private static final int FETCHES_IN_LOCK = 8;
-
-    /** The work of a fetch also ends while a planned handover waits, however long the lock is. */
-    private static final long LONGEST_WORK_NANOS = HandoverGate.LONGEST_WAIT.toNanos() * 3 / 4;
-
-    /** A worker's last fetch, which took {@code jobs}. */
-    private record Seen(long nanos, long allowance, long jobs) {}
+    /** A worker's last fetch. */
+    private record Seen(long nanos, long allowance) {}
 
     /** The worker that has not fetched for the longest time comes first. */
     private final SequencedMap<String, Seen> workers = new LinkedHashMap<>();
 
-    /** A worker counts for one lock after its fetch. The time since its last jobs shows its pace. */
+    /** A worker counts for one lock after its fetch. */
     void fetches(String member, Moment now) {
         long lock = now.config().recordLockDuration().toNanos();
-        long allowance = allowance(member);
-        Seen last = workers.get(member);
-        if (last != null && last.jobs > 0) {
-            // Jobs that outlast their locks would go to a second worker, and lose their order.
-            long nanosForJob = Math.max(1, (now.nanos() - last.nanos) / last.jobs);
-            long workNanos = Math.min(lock / FETCHES_IN_LOCK, LONGEST_WORK_NANOS);
-            allowance = Math.clamp(workNanos / nanosForJob, 1, allowance);
-        }
-        workers.putLast(member, new Seen(now.nanos(), allowance, 0));
+        workers.putLast(member, new Seen(now.nanos(), allowance(member)));
         while (workers.size() > MOST_WORKERS
                 || now.nanos() - workers.sequencedValues().getFirst().nanos > lock) {
             workers.pollFirstEntry();
@@ -49,7 +34,7 @@ final class WorkerShares {
 
     /** A worker's allowance begins at one job and doubles, because the first worker fetches before the other workers are known. */
     void took(String member, long jobs) {
-        workers.computeIfPresent(member, (_, seen) -> new Seen(seen.nanos, Math.max(seen.allowance, 2 * jobs), jobs));
+        workers.computeIfPresent(member, (_, seen) -> new Seen(seen.nanos, Math.max(seen.allowance, 2 * jobs)));
     }
 
     void left(String member) {

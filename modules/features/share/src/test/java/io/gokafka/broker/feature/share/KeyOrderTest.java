@@ -81,33 +81,6 @@ final class KeyOrderTest {
         assertTrue(memory.maxEntries(0) > 100);
     }
 
-    @Test
-    void aWorkerGetsOnlyTheJobsThatItFinishesWellWithinTheirLocks() {
-        assertEquals(1_000, settledShare(1, Moments.LOCK));
-        assertEquals(18, settledShare(200, Moments.LOCK));
-        assertEquals(10, settledShare(200, Duration.ofSeconds(16)));
-        assertEquals(1, settledShare(20_000, Moments.LOCK));
-    }
-
-    @Test
-    void aLongLockGivesAWorkerNoMoreJobsThanAHandoverWaitsFor() {
-        assertEquals(18, settledShare(200, Duration.ofHours(1)));
-    }
-
-    private static long settledShare(long millisForJob, Duration lock) {
-        ShareGroupConfig config = Moments.config(lock, 5, 1_000, Duration.ZERO, false);
-        WorkerShares workers = new WorkerShares();
-        long millis = 0;
-        long share = 0;
-        for (int fetch = 0; fetch < 20; fetch++) {
-            workers.fetches("ann", Moments.at(millis, config, 100));
-            share = workers.share("ann", 1_000);
-            workers.took("ann", share);
-            millis += share * millisForJob;
-        }
-        return share;
-    }
-
     private static final class History {
         private record Pending(SharePartition.Change change, List<Range> ranges, Runnable answer) {}
 

@@ -15,12 +15,13 @@ import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListShareStates;
 import io.gokafka.api.request.ShareFetch;
+import io.gokafka.api.request.SharedPartition;
 import io.gokafka.broker.fake.TestBatches;
-import io.gokafka.broker.identity.Applicant.Member;
 import io.gokafka.broker.partition.HandoverGate;
 import io.gokafka.tck.consensus.Await;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +81,26 @@ final class OrderedQueueTest extends QueueFixture {
         assertEquals(List.of("b1#1"), texts(Await.result(bob.fetch(9, LONG))));
         ann.acknowledge(0, ACCEPT);
         assertEquals(45_000, figures().lag());
+    }
+
+    @Test
+    void aSlowWorkerGetsOneJobOfAllItsPartitionsAndEachPartitionInTurn() {
+        world.createTopic("wide", 4);
+        List<SharedPartition> partitions = IntStream.range(0, 4)
+                .mapToObj(i -> new SharedPartition("wide", i))
+                .toList();
+        Member slow = new Member("slow", partitions);
+        assertEquals(List.of(), slow.receive(500));
+        for (int i = 0; i < 4; i++) {
+            world.produce("wide", i, TestBatches.keyed(TestBatches.TIME, "a=a" + i, "b=b" + i));
+        }
+        List<String> received = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            received.addAll(slow.receive(500));
+            world.passForGroups(Duration.ofSeconds(3));
+        }
+        Collections.sort(received);
+        assertEquals(List.of("a0#1", "a1#1", "a2#1", "a3#1"), received);
     }
 
     @Test

@@ -125,10 +125,10 @@ abstract class QueueFixture {
         return texts;
     }
 
-    /** A share session. Only its first fetch names the partition. */
+    /** A share session. Only its first fetch names the partitions. Acknowledgements are for the first partition. */
     final class Member {
         private final String id;
-        private final SharedPartition partition;
+        private final List<SharedPartition> partitions;
         private int epoch;
 
         Member(String id) {
@@ -136,13 +136,20 @@ abstract class QueueFixture {
         }
 
         Member(String id, SharedPartition partition) {
+            this(id, List.of(partition));
+        }
+
+        Member(String id, List<SharedPartition> partitions) {
             this.id = id;
-            this.partition = partition;
+            this.partitions = partitions;
         }
 
         CompletableFuture<ShareFetch.Result> fetch(int records, Duration wait) {
-            List<PartitionAcknowledgements> added =
-                    epoch == 0 ? List.of(new PartitionAcknowledgements(partition, List.of())) : List.of();
+            List<PartitionAcknowledgements> added = epoch == 0
+                    ? partitions.stream()
+                            .map(each -> new PartitionAcknowledgements(each, List.of()))
+                            .toList()
+                    : List.of();
             return world.send(new ShareFetch(
                     GROUP, id, epoch++, added, List.of(), wait, 1 << 20, records, ShareFetch.AcquireMode.RECORD_LIMIT));
         }
@@ -154,7 +161,7 @@ abstract class QueueFixture {
         CompletableFuture<ShareAcknowledge.Result> send(long first, AcknowledgeType... types) {
             Acknowledgement given = new Acknowledgement(first, first + types.length - 1, List.of(types));
             return world.send(new ShareAcknowledge(
-                    GROUP, id, epoch++, List.of(new PartitionAcknowledgements(partition, List.of(given)))));
+                    GROUP, id, epoch++, List.of(new PartitionAcknowledgements(partitions.getFirst(), List.of(given)))));
         }
 
         Optional<ErrorCode> acknowledge(long first, AcknowledgeType... types) {

@@ -1,0 +1,67 @@
+package io.gokafka.broker.feature.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A worker that fetches from all its brokers at once, and then does the jobs one by one, as Kafka's client does. */
+final class WorkerPaceTest {
+    private final List<WorkerPace> brokers = new ArrayList<>(List.of(new WorkerPace(), new WorkerPace()));
+    private Duration lock = Moments.LOCK;
+    private long nanos;
+
+    @ParameterizedTest
+    @CsvSource({"1, 30, 3750", "200, 30, 3750", "1000, 30, 3750", "200, 16, 2000", "200, 3600, 3750"})
+    void theJobsOfAllBrokersEndWithinAnEighthOfTheLockAndAHandoversWait(
+            long jobMillis, long lockSeconds, long maxMillis) {
+        lock = Duration.ofSeconds(lockSeconds);
+        long longest = 0;
+        for (int i = 0; i < 50; i++) {
+            longest = Math.max(longest, poll(jobMillis).getSum() * jobMillis);
+        }
+        assertTrue(longest > maxMillis / 2 && longest <= maxMillis, "the longest poll took " + longest + " ms");
+    }
+
+    @Test
+    void aWorkerThatBecomesSlowGetsOneJobFromEachBroker() {
+        pollOften(200);
+        var _ = poll(20_000);
+        assertEquals(2, poll(20_000).getSum());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {5, 20, 100, 300})
+    void aRestartedBrokerGetsItsShareOfABusyWorker(long jobMillis) {
+        pollOften(jobMillis);
+        brokers.add(new WorkerPace());
+        pollOften(jobMillis);
+        LongSummaryStatistics jobs = poll(jobMillis);
+        assertTrue(jobs.getMax() <= 3 * jobs.getMin(), jobs.toString());
+    }
+
+    private void pollOften(long jobMillis) {
+        for (int i = 0; i < 100; i++) {
+            var _ = poll(jobMillis);
+        }
+    }
+
+    /** Returns the jobs from each broker. */
+    private LongSummaryStatistics poll(long jobMillis) {
+        LongSummaryStatistics all = new LongSummaryStatistics();
+        for (WorkerPace pace : brokers) {
+            long jobs = pace.maxJobs(nanos, lock);
+            pace.took(jobs, nanos);
+            all.accept(jobs);
+        }
+        nanos += Duration.ofMillis(all.getSum() * jobMillis).toNanos();
+        return all;
+    }
+}
