@@ -90,7 +90,8 @@ public final class PassingClients implements AutoCloseable {
         repeat(QUIET_PARTITIONS, n -> write("quiet", n, "reading", new byte[100]));
         write("sessions", 0, "session-" + week, new byte[10_000]);
         write("sessions", 0, "session-" + (week - 1), null);
-        repeat(producers, n -> write("prices", n % PRICE_PARTITIONS, "price", new byte[100]));
+        // A partition remembers 1,000 expired producers. Ten partitions would still be filling after month 2.
+        repeat(producers, _ -> write("prices", 0, "price", new byte[100]));
         repeat(Math.ceilDiv(producers, 5), n -> abandonGroup(GROUP_PREFIX + week + "-" + n, n % 4 == 0));
         repeat(Math.ceilDiv(producers, 10), n -> checkpoint("sink-" + week + "-" + n, n));
     }
