@@ -5,8 +5,9 @@ import java.time.Duration;
 
 /**
  * Limits the ordered jobs of a session's fetch, from all partitions together, to the jobs that the worker finishes soon. Jobs that outlast their
- * locks would go to a second worker, and lose their order. The time from some jobs to the next fetch shows the worker's pace, and includes the
- * worker's jobs from other brokers. No clock, no I/O. Safe for use by several threads.
+ * locks would go to a second worker, and lose their order. The time since the last jobs shows the worker's pace, and includes the worker's jobs
+ * from other brokers. Idle time counts too: otherwise each broker would fill the worker's whole time when a burst comes. No clock, no I/O. Safe
+ * for use by several threads.
  */
 final class WorkerPace {
     /** A fetch has work for an eighth of a lock at most. */
@@ -17,12 +18,12 @@ final class WorkerPace {
 
     private long maxJobs = 1;
 
-    /** The jobs of the last fetch, until the next fetch begins. */
+    /** The jobs of the last fetch that had jobs. */
     private long taken;
 
     private long takenAt;
 
-    /** The worker fetches. Returns the most jobs for that fetch: 1 or more. */
+    /** Returns the most jobs that the worker may get now: 1 or more. */
     synchronized long maxJobs(long nanos, Duration lock) {
         if (taken > 0) {
             long workNanos = Math.min(lock.toNanos() / FETCHES_IN_LOCK, MAX_WORK_NANOS);
@@ -31,7 +32,6 @@ final class WorkerPace {
             // other brokers would keep a restarted broker at one job a fetch.
             long wanted = fitting >= 2 * taken ? Math.max(maxJobs, 2 * taken) : taken / 2 + 1;
             maxJobs = Math.clamp(fitting, 1, wanted);
-            taken = 0;
         }
         return maxJobs;
     }

@@ -38,6 +38,20 @@ final class WorkerPaceTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {300, 1_500})
+    void aBurstAfterBacklogsOfSingleBrokersEndsWithinAHandoversWait(long jobMillis) {
+        for (WorkerPace alone : brokers) {
+            for (int i = 0; i < 10; i++) {
+                var _ = poll(List.of(alone), jobMillis);
+            }
+            var _ = alone.maxJobs(nanos, lock); // a fetch that finds no job
+        }
+        nanos += Duration.ofSeconds(5).toNanos();
+        long millis = poll(jobMillis).getSum() * jobMillis;
+        assertTrue(millis <= 3_750, "the poll took " + millis + " ms");
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {5, 20, 100, 300})
     void aRestartedBrokerGetsItsShareOfABusyWorker(long jobMillis) {
         pollOften(jobMillis);
@@ -53,10 +67,14 @@ final class WorkerPaceTest {
         }
     }
 
-    /** Returns the jobs from each broker. */
     private LongSummaryStatistics poll(long jobMillis) {
+        return poll(brokers, jobMillis);
+    }
+
+    /** Returns the jobs from each broker. */
+    private LongSummaryStatistics poll(List<WorkerPace> withJobs, long jobMillis) {
         LongSummaryStatistics all = new LongSummaryStatistics();
-        for (WorkerPace pace : brokers) {
+        for (WorkerPace pace : withJobs) {
             long jobs = pace.maxJobs(nanos, lock);
             pace.took(jobs, nanos);
             all.accept(jobs);
