@@ -202,7 +202,10 @@ class KafkaToolsIT {
                         .map(l -> l.split(":")[2])
                         .collect(Collectors.joining(" ")));
 
-        String consumed = run(CONSUME, "--topic", topic, "--num-records", "20000", "--group", group);
+        // By default the tool gives up after 10 s, which a busy machine can need for the group's first join.
+        String timeout = Long.toString(Kafka.PATIENCE.toMillis());
+        String consumed =
+                run(CONSUME, "--topic", topic, "--num-records", "20000", "--group", group, "--timeout", timeout);
         assertEquals("20000", consumed.lines().toList().getLast().split(", ")[4], consumed);
 
         assertTrue(run(GROUPS, "--list").lines().toList().contains(group));
