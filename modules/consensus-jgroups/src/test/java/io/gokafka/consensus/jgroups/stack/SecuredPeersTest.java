@@ -148,7 +148,7 @@ class SecuredPeersTest {
         int before = accepted.get();
         handshake = COLD;
         List<Duration> suspicions = timeSuspicions();
-        connected.forEach(Util::close);
+        connected.forEach(SecuredPeersTest::reset);
         Await.until("the connection is made again", () -> accepted.get() > before);
         FD_ALL3 heartbeats = a.getProtocolStack().findProtocol(FD_ALL3.class);
         int heard = heartbeats.getHeartbeatsReceived();
@@ -205,6 +205,15 @@ class SecuredPeersTest {
             secondCall.getOutputStream().write(new byte[] {'b', 'e', 'l', 'a'});
 
             assertTrue(PeerCalls.awaitBroker(listener, Duration.ZERO));
+        }
+    }
+
+    /** An ordinary close first ends only the output. The peer's farewell can then still arrive, and a farewell is no broken connection. */
+    private static void reset(Socket socket) {
+        try (socket) {
+            socket.setSoLinger(true, 0);
+        } catch (IOException _) {
+            // JGroups has closed this socket already
         }
     }
 
