@@ -3,9 +3,13 @@ package io.gokafka.harness.check;
 import io.gokafka.harness.history.Event;
 import io.gokafka.harness.history.Event.Read;
 import io.gokafka.harness.history.FinalLog.Entry;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A value of a producer that is idempotent, or sends each once, is at one offset only, whoever looks: the final log, any reader, the acknowledgement. */
+/**
+ * A value of a producer that is idempotent, or sends each once, is at one offset only, whoever looks: the final log, any reader, the
+ * acknowledgement. {@link Renumberings} are the one exception.
+ */
 final class NoDuplicates implements Rule {
     @Override
     public String name() {
@@ -19,24 +23,28 @@ final class NoDuplicates implements Rule {
 
     @Override
     public void check(Judged run, Findings findings) {
+        Renumberings renumberings = new Renumberings(run);
         for (PartitionHistory partition : run.partitions()) {
-            checkFinal(partition, run, findings);
+            checkFinal(partition, run, renumberings, findings);
             for (Event event : partition.readings()) {
                 if (event instanceof Read read) {
-                    checkRead(read, run, findings);
+                    checkRead(read, run, renumberings, findings);
                 }
             }
         }
     }
 
-    private static void checkFinal(PartitionHistory partition, Judged run, Findings findings) {
+    private static void checkFinal(
+            PartitionHistory partition, Judged run, Renumberings renumberings, Findings findings) {
         FinalIndex log = partition.finalLog();
         if (log == null) {
             return;
         }
         for (Entry entry : log.records()) {
             Fate fate = unique(run, entry, partition);
-            if (fate != null && fate.kept() != entry.offset()) {
+            if (fate != null
+                    && fate.kept() != entry.offset()
+                    && !renumberings.explain(fate, fate.kept(), entry.offset())) {
                 String message =
                         fate.value() + " is in the final log twice, at " + fate.kept() + " and " + entry.offset();
                 findings.add(partition.partition(), entry.offset(), message, fate.sent(), fate.answer());
@@ -51,25 +59,23 @@ final class NoDuplicates implements Rule {
         return judged ? fate : null;
     }
 
-    private static void checkRead(Read read, Judged run, Findings findings) {
+    private static void checkRead(Read read, Judged run, Renumberings renumberings, Findings findings) {
         Fate fate = run.fate(read.value());
         if (fate == null || !fate.unique()) {
             return;
         }
+        LongPredicate isElsewhere = offset ->
+                offset != Fate.NOWHERE && offset != read.offset() && !renumberings.explain(fate, offset, read.offset());
         Read first = fate.read();
-        if (first != null && first.offset() != read.offset()) {
+        if (first != null && isElsewhere.test(first.offset())) {
             String message = read.value() + " was read at " + first.offset() + " and at " + read.offset();
             findings.add(read.partition(), read.offset(), message, fate.sent(), fate.answer(), first, read);
-        } else if (elsewhere(fate.kept(), read)) {
+        } else if (isElsewhere.test(fate.kept())) {
             String message = read.value() + " was read at " + read.offset() + " and is at " + fate.kept();
             findings.add(read.partition(), read.offset(), message, fate.sent(), fate.answer(), read);
-        } else if (elsewhere(fate.toldOffset(), read)) {
+        } else if (isElsewhere.test(fate.toldOffset())) {
             String message = read.value() + " was read at " + read.offset() + ", acknowledged at " + fate.toldOffset();
             findings.add(read.partition(), read.offset(), message, fate.sent(), fate.answer(), read);
         }
-    }
-
-    private static boolean elsewhere(long offset, Read read) {
-        return offset != Fate.NOWHERE && offset != read.offset();
     }
 }

@@ -176,7 +176,8 @@ public final class Replicas {
                 batch.leaderEpoch(),
                 crc(batch.buffer()),
                 batch.sizeInBytes(),
-                batch.isControl() && batch.takesOffsets());
+                batch.isControl() && batch.takesOffsets(),
+                batch.producerEpoch());
     }
 
     private static int crc(ByteBuffer bytes) {

@@ -19,8 +19,22 @@ public record ReplicaLog(TopicPartition partition, long endIndex, List<Entry> en
      * @param crc of its bytes
      * @param size in bytes
      * @param marker whether it is the end of a transaction, which takes an offset and is no record
+     * @param producerEpoch -1 when the batch has no idempotent producer
      */
-    public record Entry(long index, long offset, long nextOffset, long term, int crc, int size, boolean marker) {
+    public record Entry(
+            long index,
+            long offset,
+            long nextOffset,
+            long term,
+            int crc,
+            int size,
+            boolean marker,
+            short producerEpoch) {
+        /** An entry without an idempotent producer. */
+        public Entry(long index, long offset, long nextOffset, long term, int crc, int size, boolean marker) {
+            this(index, offset, nextOffset, term, crc, size, marker, (short) -1);
+        }
+
         /** One that is no end of a transaction. */
         public Entry(long index, long offset, long nextOffset, long term, int crc, int size) {
             this(index, offset, nextOffset, term, crc, size, false);

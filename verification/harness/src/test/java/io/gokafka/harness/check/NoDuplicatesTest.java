@@ -5,6 +5,9 @@ import static io.gokafka.harness.history.Event.Mode.ALL;
 import static io.gokafka.harness.history.Event.Mode.IDEMPOTENT;
 import static io.gokafka.harness.history.Event.Mode.ONCE;
 
+import io.gokafka.harness.history.Event;
+import io.gokafka.harness.history.ReplicaLog;
+import io.gokafka.harness.history.Value;
 import org.junit.jupiter.api.Test;
 
 class NoDuplicatesTest {
@@ -71,6 +74,47 @@ class NoDuplicatesTest {
                 .mayHaveFailed(IDEMPOTENT, 0)
                 .ends(0, value(IDEMPOTENT, 0), value(IDEMPOTENT, 0))
                 .breaksOnly(RULE);
+    }
+
+    @Test
+    void kafkasProducerMayRepeatInANewEpochWhatHadNoAnswerAtADeliveryTimeout() {
+        repeated("producer-kafka-1", 3, 1).holds();
+        repeated("librdkafka-1", 3, 1).holds();
+    }
+
+    @Test
+    void secondCopyInTheSameEpochIsFoundAfterADeliveryTimeout() {
+        repeated("producer-kafka-1", 3, 0).breaksOnly(RULE);
+    }
+
+    @Test
+    void secondCopyInANewEpochIsFoundWithoutADeliveryTimeoutAtThatTime() {
+        repeated("producer-kafka-1", 1, 1).breaksOnly(RULE);
+        repeated("producer-kafka-1", 5, 1).breaksOnly(RULE);
+    }
+
+    @Test
+    void secondCopyOfOurOwnProducerIsFoundAfterADeliveryTimeout() {
+        repeated("producer-grpc-1", 3, 1).breaksOnly(RULE);
+    }
+
+    /** A value is sent at time 2 and acknowledged at time 4. The producer gives up an earlier value at {@code timeoutAt}. */
+    private static Story repeated(String producer, long timeoutAt, int secondEpoch) {
+        Value givenUp = value(IDEMPOTENT, 0);
+        Value twice = value(IDEMPOTENT, 1);
+        return new Story()
+                .add(new Event.Sent(0, producer, Story.T0, givenUp, 0, IDEMPOTENT))
+                .add(new Event.Sent(2, producer, Story.T0, twice, 1, IDEMPOTENT))
+                .add(new Event.Failed(timeoutAt, producer, Story.T0, givenUp, false, "timeout"))
+                .add(new Event.Acknowledged(4, producer, Story.T0, twice, 1))
+                .reads("r", 0, twice)
+                .reads("r", 1, twice)
+                .ends(0, twice, twice)
+                .replica(
+                        "node1",
+                        3,
+                        new ReplicaLog.Entry(1, 0, 1, 1, 7, 100, false, (short) 0),
+                        new ReplicaLog.Entry(2, 1, 2, 1, 8, 100, false, (short) secondEpoch));
     }
 
     @Test
