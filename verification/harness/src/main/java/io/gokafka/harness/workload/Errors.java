@@ -93,6 +93,11 @@ final class Errors {
         return unwrapped(failure) instanceof OutOfOrderSequenceException;
     }
 
+    /** Whether Kafka's producer still had the record when the time for its close ended. */
+    static boolean isClosedForcefully(Throwable failure) {
+        return failure instanceof KafkaException && "Producer is closed forcefully.".equals(failure.getMessage());
+    }
+
     /** Its kind, for counting. */
     static String label(Throwable failure) {
         Throwable cause = unwrapped(failure);

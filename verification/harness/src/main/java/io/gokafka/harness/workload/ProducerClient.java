@@ -36,6 +36,7 @@ final class ProducerClient implements AutoCloseable {
     private final Set<TopicPartition> gaps = ConcurrentHashMap.newKeySet();
 
     private volatile boolean isCrashed;
+    private volatile boolean wasAcknowledged;
 
     /** Is told what becomes of a record after it was written down; must not block. */
     interface Listener {
@@ -90,6 +91,7 @@ final class ProducerClient implements AutoCloseable {
         sending.send(partition, Payload.of(value, padding), new Sending.Receipt() {
             @Override
             public void acknowledged(long offset) {
+                wasAcknowledged = true;
                 history.add(new Event.Acknowledged(history.now(), name, partition, value, offset));
                 listener.settled(true);
                 unsettled.decrementAndGet();
@@ -133,6 +135,11 @@ final class ProducerClient implements AutoCloseable {
             return; // nobody is there to see it
         }
         if (Errors.isOutOfOrder(why) && gaps.contains(partition)) {
+            run.problems().borne(why);
+            return;
+        }
+        if (Errors.isClosedForcefully(why) && mode == Mode.IDEMPOTENT && !wasAcknowledged) {
+            // Kafka's producer lets no record expire while the producer waits for its producer id.
             run.problems().borne(why);
             return;
         }

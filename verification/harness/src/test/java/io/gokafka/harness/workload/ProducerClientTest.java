@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -69,6 +70,19 @@ class ProducerClientTest {
         assertEquals(0, run.problems().count());
         fake.receipts.get(2).failed(new OutOfOrderSequenceException("does not follow"));
         assertTrue(client.isBroken());
+        assertEquals(1, run.problems().count());
+    }
+
+    @Test
+    void aForcedCloseIsBorneOnlyWhileTheProducerMayLackItsProducerId() {
+        client.send(P, 0);
+        client.send(P, 0);
+        client.send(P, 0);
+        KafkaException forced = new KafkaException("Producer is closed forcefully.");
+        fake.receipts.get(0).failed(forced);
+        assertEquals(0, run.problems().count());
+        fake.receipts.get(1).acknowledged(17);
+        fake.receipts.get(2).failed(forced);
         assertEquals(1, run.problems().count());
     }
 
