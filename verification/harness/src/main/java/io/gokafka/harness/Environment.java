@@ -114,19 +114,12 @@ record Environment(Path root, Path image, boolean proxies, Optional<Path> clock,
         return new Layout(image, folder, plain.settings(), shortLived(setup), plain.storages());
     }
 
-    /**
-     * The variables of a broker that lives for about a minute: the second compiler would take more of a small machine than it gives back.
-     * Cryptography is the exception.
-     */
+    /** The variables of a broker that lives for about a minute: the second compiler would take more of a small machine than it gives back. */
     private Map<String, String> shortLived(Setup setup) {
         String processors =
                 setup.processors() == Setup.OF_THE_MACHINE ? "" : " -XX:ActiveProcessorCount=" + setup.processors();
         Map<String, String> variables = new HashMap<>();
-        String compilers = setup.tls()
-                ? "-XX:+UnlockDiagnosticVMOptions -XX:CompileCommand=quiet -XX:CompilerDirectivesFile="
-                        + root.resolve("verification/harness/optimise-crypto.json")
-                : "-XX:TieredStopAtLevel=1";
-        variables.put("GOKAFKA_JVM_OPTS", "-XX:-UsePerfData " + compilers + processors);
+        variables.put("GOKAFKA_JVM_OPTS", "-XX:-UsePerfData -XX:TieredStopAtLevel=1" + processors);
         clock.ifPresent(library -> variables.putAll(Clocks.variables(library, "{clock}")));
         return variables;
     }
