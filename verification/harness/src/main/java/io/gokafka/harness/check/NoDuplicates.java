@@ -7,8 +7,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a producer that is idempotent, or sends each once, is at one offset only, whoever looks: the final log, any reader, the
- * acknowledgement. {@link Renumberings} are the one exception.
+ * A record has only one offset, if its producer is idempotent or never retries. The final log, the readers and the acknowledgement must agree
+ * on that offset. The one exception is a record that a Kafka producer sends again after a delivery timeout: see {@link Renumberings}.
  */
 final class NoDuplicates implements Rule {
     @Override
@@ -18,7 +18,8 @@ final class NoDuplicates implements Rule {
 
     @Override
     public String description() {
-        return "A value of a producer that is idempotent, or sends each once, is at one offset only, in the final log and for all readers.";
+        return "A record has only one offset, if its producer is idempotent or never retries."
+                + " A Kafka producer's retry in a new epoch after a delivery timeout is excepted.";
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gokafka.harness.history;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.record.RecordBatch;
 import java.util.List;
 
 /**
@@ -19,7 +20,7 @@ public record ReplicaLog(TopicPartition partition, long endIndex, List<Entry> en
      * @param crc of its bytes
      * @param size in bytes
      * @param marker whether it is the end of a transaction, which takes an offset and is no record
-     * @param producerEpoch -1 when the batch has no idempotent producer
+     * @param producerEpoch {@link RecordBatch#NO_PRODUCER_EPOCH} when the batch has no idempotent producer
      */
     public record Entry(
             long index,
@@ -32,7 +33,7 @@ public record ReplicaLog(TopicPartition partition, long endIndex, List<Entry> en
             short producerEpoch) {
         /** An entry without an idempotent producer. */
         public Entry(long index, long offset, long nextOffset, long term, int crc, int size, boolean marker) {
-            this(index, offset, nextOffset, term, crc, size, marker, (short) -1);
+            this(index, offset, nextOffset, term, crc, size, marker, RecordBatch.NO_PRODUCER_EPOCH);
         }
 
         /** One that is no end of a transaction. */
