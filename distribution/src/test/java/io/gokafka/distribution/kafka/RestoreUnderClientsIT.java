@@ -8,6 +8,7 @@ import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,8 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -82,7 +85,7 @@ final class RestoreUnderClientsIT {
             var _ = write(kafka, topic, "done", 3);
             try (Admin admin = kafka.admin()) {
                 TopicPartition first = new TopicPartition(topic, 0);
-                for (String group : List.of("classic", "consumer")) {
+                for (String group : List.of("classic", "consumer", "listening")) {
                     Kafka.get(admin.alterConsumerGroupOffsets(group, Map.of(first, new OffsetAndMetadata(3)))
                             .all());
                 }
@@ -100,11 +103,15 @@ final class RestoreUnderClientsIT {
     private void restoreUnderClients(Kafka kafka, String topic, List<String> unread) throws Exception {
         try (KafkaConsumer<String, String> classic = consumer(kafka, "classic");
                 KafkaConsumer<String, String> consumer = consumer(kafka, "consumer");
+                KafkaConsumer<String, String> listening =
+                        kafka.consumer("group.id", "listening", "group.protocol", "consumer");
                 KafkaConsumer<String, String> late = kafka.consumer("group.id", "late", "enable.auto.commit", true);
                 KafkaShareConsumer<String, String> worker = new KafkaShareConsumer<>(
                         kafka.config("group.id", "queue"), new StringDeserializer(), new StringDeserializer())) {
             classic.subscribe(List.of(topic));
             consumer.subscribe(List.of(topic));
+            listening.subscribe(List.of(topic), commitOnRevocation(listening));
+            polls.put("listening", () -> listening.poll(POLL));
             late.subscribe(List.of(topic));
             polls.put("late", () -> late.poll(POLL));
             worker.subscribe(List.of(topic));
@@ -134,6 +141,23 @@ final class RestoreUnderClientsIT {
             assertFalse(seen.getOrDefault("late", Set.of()).contains("unread19"));
             seen.forEach((group, values) -> assertFalse(values.contains("done2"), group));
         }
+    }
+
+    /** The usual listener, which also runs when the consumer has lost its partitions. */
+    private static ConsumerRebalanceListener commitOnRevocation(KafkaConsumer<String, String> consumer) {
+        return new ConsumerRebalanceListener() {
+            @Override
+            public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
+
+            @Override
+            public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+                try {
+                    consumer.commitSync();
+                } catch (CommitFailedException _) {
+                    // The restore has removed the member.
+                }
+            }
+        };
     }
 
     private static KafkaConsumer<String, String> consumer(Kafka kafka, String protocol) {

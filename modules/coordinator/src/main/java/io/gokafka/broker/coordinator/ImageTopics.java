@@ -5,6 +5,8 @@ import io.gokafka.broker.metadata.IndexedImage;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -14,11 +16,18 @@ import java.util.function.Supplier;
  */
 public final class ImageTopics implements TopicView {
     private final Supplier<IndexedImage> images;
+    private final BiPredicate<ClusterImage, UUID> isBeingRestored;
     private volatile Named named = new Named(ClusterImage.EMPTY, Set.of());
 
     /** Looks into the image that is present at each call. */
     public ImageTopics(Supplier<IndexedImage> images) {
+        this(images, (_, _) -> false);
+    }
+
+    /** The predicate answers {@link #isBeingRestored} for a topic's id. */
+    public ImageTopics(Supplier<IndexedImage> images, BiPredicate<ClusterImage, UUID> isBeingRestored) {
         this.images = images;
+        this.isBeingRestored = isBeingRestored;
     }
 
     @Override
@@ -42,6 +51,15 @@ public final class ImageTopics implements TopicView {
         return !image.copies().all().isEmpty()
                 && image.topic(topic)
                         .filter(found -> image.copies().isReadOnly(found.id()))
+                        .isPresent();
+    }
+
+    @Override
+    public boolean isBeingRestored(String topic) {
+        ClusterImage image = images.get().image();
+        return !image.copies().all().isEmpty()
+                && image.topic(topic)
+                        .filter(found -> isBeingRestored.test(image, found.id()))
                         .isPresent();
     }
 

@@ -27,4 +27,9 @@ public interface TopicView {
     default boolean isCopy(String topic) {
         return false;
     }
+
+    /** Whether a running restore fills the topic and replaces the offsets of running groups. Such a topic has served no record yet. */
+    default boolean isBeingRestored(String topic) {
+        return false;
+    }
 }

@@ -25,8 +25,10 @@ import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.FindTransactionCoordinator;
+import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
@@ -51,6 +53,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -64,6 +67,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class RestoreRequestsTest {
     private static final String TOPIC = "orders";
+    private static final String GROUP = "billing";
+    private static final String MEMBER = "member";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final List<WholeBrokers> clusters = new ArrayList<>();
@@ -404,6 +409,63 @@ final class RestoreRequestsTest {
         assertEquals(List.of("old", "next"), read(TOPIC));
         var _ = restore(ofTopic("2", "replaced"));
         assertEquals(List.of("new", "late"), read("replaced"));
+    }
+
+    @Test
+    void aMembersPositionInAReplacedTopicDoesNotOverwriteTheRestoredOffset() throws IOException {
+        TopicPartition restored = new TopicPartition(TOPIC, 0);
+        TopicPartition other = new TopicPartition("other", 0);
+        startWithTopic(Map.of());
+        Stream.of("read", "unread", "also unread").forEach(this::put);
+        cluster().retry(new FindCoordinator(GROUP));
+        cluster().retry(new CommitOffsets(GROUP, Optional.empty(), Map.of(restored, CommittedOffset.of(1))));
+        var _ = backUp();
+        cluster().retry(new CreateTopic(other.topic(), 1, 0, Map.of(), false));
+        int epoch = heartbeat(GroupHeartbeat.JOIN, List.of()).memberEpoch();
+        commit(epoch, Map.of(restored, CommittedOffset.of(2)));
+
+        cluster().ask(request(false, true));
+        Await.until("the offsets are imported", () -> isImported(restored));
+        commit(epoch, Map.of(restored, CommittedOffset.of(3), other, CommittedOffset.of(7)));
+        assertEquals(1, committed(restored));
+        assertEquals(7, committed(other));
+        Await.until(
+                "the partition is revoked",
+                () -> heartbeat(epoch, List.of(restored)).assignment().equals(Optional.of(List.of())));
+        int next = heartbeat(epoch, List.of()).memberEpoch();
+        var _ = awaitNotes();
+
+        int last = Await.value(
+                        "the restored partition is assigned",
+                        () -> Optional.of(heartbeat(next, List.of()))
+                                .filter(told -> told.assignment().equals(Optional.of(List.of(restored)))))
+                .memberEpoch();
+        assertEquals(1, committed(restored));
+        commit(last, Map.of(restored, CommittedOffset.of(2)));
+        assertEquals(2, committed(restored));
+    }
+
+    private boolean isImported(TopicPartition partition) {
+        CommittedOffset offset = cluster()
+                .retry(new FetchOffsets(GROUP, Optional.empty()))
+                .offsets()
+                .get(partition);
+        return offset != null && offset.offset() == 1;
+    }
+
+    private GroupHeartbeat.Result heartbeat(int epoch, List<TopicPartition> owned) {
+        return cluster()
+                .retry(new GroupHeartbeat(
+                        GROUP, MEMBER, epoch, TIMEOUT, Optional.of(List.of(TOPIC)), Optional.of(owned)));
+    }
+
+    private void commit(int epoch, Map<TopicPartition, CommittedOffset> offsets) {
+        cluster().retry(new CommitOffsets(GROUP, Optional.of(new CommitOffsets.Member(MEMBER, epoch)), offsets));
+    }
+
+    private long committed(TopicPartition partition) {
+        FetchOffsets.Result all = cluster().retry(new FetchOffsets(GROUP, Optional.empty()));
+        return Objects.requireNonNull(all.offsets().get(partition)).offset();
     }
 
     @Test

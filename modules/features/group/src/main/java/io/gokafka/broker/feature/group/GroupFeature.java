@@ -20,6 +20,7 @@ import io.gokafka.broker.extension.FeatureState;
 import io.gokafka.broker.feature.contract.GroupConfigs;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.GroupUsage;
+import io.gokafka.broker.feature.contract.Restores;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.contract.Shortlist;
@@ -97,7 +98,7 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         GroupServices services = new GroupServices(
                 own,
                 group -> kernel.metadata().latest().image().groupConfigs().getOrDefault(group, Map.of()),
-                new ImageTopics(kernel.metadata()::latest),
+                new ImageTopics(kernel.metadata()::latest, (image, id) -> Restores.isOverClients(image, List.of(id))),
                 clock,
                 () -> kernel.metadata().image().level(),
                 context.find(TransactionCheck.class).orElse(TransactionCheck.NONE),

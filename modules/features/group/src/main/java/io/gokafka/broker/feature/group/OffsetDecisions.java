@@ -103,7 +103,9 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
 
     /** The member may have read the new topic already, and will read that topic again. So the transaction's records must not be committed. */
     private void refuseIfCreatedAgain(Group group, String topic) {
-        if (topics.deleted(group, topic).isPresent() && topics.mark(topic).isPresent()) {
+        if (topics.awaitsRestore(group, topic)
+                || (topics.deleted(group, topic).isPresent()
+                        && topics.mark(topic).isPresent())) {
             throw new RequestException(
                     ErrorCode.FENCED_MEMBER_EPOCH,
                     "topic " + topic + " was created again, and is not assigned yet: abort the transaction, and poll");
@@ -134,15 +136,30 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         Map<TopicPartition, Failure> failures = new HashMap<>();
         request.offsets().forEach((partition, offset) -> {
             try {
-                changes.add(record.apply(partition, stored(group, partition, offset, now)));
+                StoredOffset stored = stored(group, partition, offset, now);
+                if (!isOfReplacedTopic(group, partition)) {
+                    changes.add(record.apply(partition, stored));
+                }
             } catch (RequestException e) {
                 failures.put(partition, e.failure());
             }
         });
-        if (changes.isEmpty() && !failures.isEmpty()) {
+        if (!failures.isEmpty() && failures.size() == request.offsets().size()) {
             throw failures.values().iterator().next().toException();
         }
         return new Outcome<>(changes, new CommitOffsets.Result(failures));
+    }
+
+    /**
+     * A position in a replaced topic must not overwrite a restored offset, or the group would skip restored records. Such a commit is acknowledged
+     * like any commit for a deleted topic.
+     */
+    private boolean isOfReplacedTopic(Group group, TopicPartition partition) {
+        if (topics.deleted(group, partition.topic()).isEmpty()) {
+            return topics.awaitsRestore(group, partition.topic());
+        }
+        StoredOffset before = group.offsets().get(partition);
+        return before != null && before.topic().isPresent() && !topics.isGone(before);
     }
 
     private StoredOffset stored(Group group, TopicPartition partition, CommittedOffset offset, long now) {
@@ -172,8 +189,10 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         List<GroupRecord> changes = new ArrayList<>();
         allowed.put().forEach((partition, offset) -> {
             StoredOffset stored = stored(group, partition, offset, now);
+            // The group's members may still hold the partitions of the replaced topic.
+            Optional<TopicMark> topic = overrides ? Optional.of(present(partition)) : stored.topic();
             changes.add(new GroupRecord.Offset(
-                    group.name(), partition, Optional.of(new StoredOffset(stored.offset(), stored.topic(), true))));
+                    group.name(), partition, Optional.of(new StoredOffset(stored.offset(), topic, true))));
         });
         allowed.removed()
                 .forEach(partition -> changes.add(new GroupRecord.Offset(group.name(), partition, Optional.empty())));

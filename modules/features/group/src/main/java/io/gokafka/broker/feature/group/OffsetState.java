@@ -8,6 +8,7 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.RequestContext;
@@ -182,7 +183,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
      */
     private ImportReport override(String group, OffsetImport wanted, ImportTerms terms) throws InterruptedException {
         for (int attempt = 0; attempt < OVERRIDE_ATTEMPTS && write(group, wanted, terms, true); attempt++) {
-            List<LeaveGroup.Member> members = cluster.askCoordinator(group, new DescribeGroup(group)).members().stream()
+            List<LeaveGroup.Member> members = membersToRemove(group).stream()
                     .map(member -> new LeaveGroup.Member(member.id(), Optional.empty(), terms.importer()))
                     .toList();
             if (!members.isEmpty()) {
@@ -199,6 +200,17 @@ final class OffsetState implements PortableState<GroupOffsets> {
                 ErrorCode.UNAVAILABLE,
                 "group '" + Printable.text(group)
                         + "' is in use, and commits other offsets than the restored offsets: stop its consumers");
+    }
+
+    /**
+     * The members of a consumer group stay, because their coordinator revokes the replaced topic. After a removal, Java's consumer would commit its old
+     * position without an epoch, and the empty group would accept that commit. Earlier versions assign a topic before its offsets are imported.
+     */
+    private List<DescribeGroup.Member> membersToRemove(String group) throws InterruptedException {
+        DescribeGroup.Result described = cluster.askCoordinator(group, new DescribeGroup(group));
+        return described.type() == GroupType.CONSUMER && cluster.image().level().includes(FeatureLevel.JGROUPS_RAFT)
+                ? List.of()
+                : described.members();
     }
 
     /** False when the group has members here. */

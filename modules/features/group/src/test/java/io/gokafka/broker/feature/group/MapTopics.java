@@ -25,6 +25,9 @@ final class MapTopics implements TopicView, GroupOverrides {
     /** The names of the topics that are copies of a link. */
     final Set<String> copies = new HashSet<>();
 
+    /** The names of the topics that a restore fills. */
+    final Set<String> restoring = new HashSet<>();
+
     private long index = 1;
 
     MapTopics(Map<String, Integer> counts) {
@@ -45,6 +48,8 @@ final class MapTopics implements TopicView, GroupOverrides {
         deletions.putAll(other.deletions);
         copies.clear();
         copies.addAll(other.copies);
+        restoring.clear();
+        restoring.addAll(other.restoring);
         index = other.index;
     }
 
@@ -77,6 +82,11 @@ final class MapTopics implements TopicView, GroupOverrides {
     @Override
     public boolean isCopy(String topic) {
         return copies.contains(topic);
+    }
+
+    @Override
+    public boolean isBeingRestored(String topic) {
+        return restoring.contains(topic);
     }
 
     @Override

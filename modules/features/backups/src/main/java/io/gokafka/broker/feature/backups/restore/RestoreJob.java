@@ -117,6 +117,7 @@ public final class RestoreJob {
         UUID id = current.request().id();
         running.hold().renew();
         if (current.request().replaces()) {
+            running.groups().findEarly();
             running.replacement().run();
         }
         Map<UUID, UUID> created = createTopics(current);
@@ -133,7 +134,7 @@ public final class RestoreJob {
             cluster.change(image -> RestoreDecisions.skip(image, id, logs.values()));
         }
         RestoreSurvey survey = RestoreSurvey.of(current, created, logs);
-        if (survey.isWhole() && running.groups().haveJoinedAgain()) {
+        if (survey.isWhole() && running.groups().haveGivenUpPositions()) {
             finish(current, state, logs.values());
         }
         return survey.problem().at(survey.bytes(), current.bytes());

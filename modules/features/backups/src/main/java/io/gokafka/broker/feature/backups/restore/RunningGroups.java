@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The consumer groups whose members read the names that a restore replaces. The import removes those members. A removed member still fetches at
- * its old position until its next heartbeat, so the topics are served only when the members have joined again.
+ * The consumer groups whose members read the names that a restore replaces. The import removes the members of a classic group, and the
+ * coordinator revokes the partitions of other members. A member still fetches at its old position until its next heartbeat, so the topics are served
+ * only when the members have given up those positions.
  *
  * <p>Threading: for one restore; safe for use by several threads; blocks. Errors: {@link RequestException}.
  */
@@ -34,16 +35,34 @@ final class RunningGroups {
     /** Several of the clients' default heartbeats. A member may also have stopped for good. */
     private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(20);
 
-    private record Running(int members, Set<String> topics) {}
+    private record Running(GroupType type, int members, Set<String> topics) {
+        /** The members of a classic group assign the restored topics themselves, as soon as they have joined again. */
+        boolean hasGivenUp(List<DescribeGroup.Member> now) {
+            return now.size() >= members
+                    && (type == GroupType.CLASSIC
+                            || now.stream()
+                                    .flatMap(member -> member.assigned().stream())
+                                    .noneMatch(partition -> topics.contains(partition.topic())));
+        }
+    }
 
     private final ClusterCaller cluster;
     private final RestorePlan plan;
     private final Map<String, Running> groups = new ConcurrentSkipListMap<>();
     private volatile long deadline;
+    private volatile boolean hasLooked;
 
     RunningGroups(ClusterCaller cluster, RestorePlan plan) {
         this.cluster = cluster;
         this.plan = plan;
+    }
+
+    /** Call before the topics are deleted. A member that subscribes by a pattern shows its topics only while it holds their partitions. */
+    void findEarly() throws InterruptedException {
+        if (plan.hasGroups() && !hasLooked) {
+            var _ = find();
+            hasLooked = true;
+        }
     }
 
     /** Asks all brokers. A group stays in the result when an earlier attempt has removed its members. */
@@ -63,7 +82,7 @@ final class RunningGroups {
                         .filter(names::contains)
                         .collect(Collectors.toSet());
                 if (!topics.isEmpty()) {
-                    groups.putIfAbsent(group.name(), new Running(group.members(), topics));
+                    groups.putIfAbsent(group.name(), new Running(group.type(), group.members(), topics));
                 }
             });
         }
@@ -93,15 +112,14 @@ final class RunningGroups {
         return new GroupOffsets(offsets, stored.copied());
     }
 
-    /** The import has removed the members. */
+    /** The import has ended. */
     void beginWait() {
         deadline = System.nanoTime() + REJOIN_TIMEOUT.toNanos();
     }
 
-    boolean haveJoinedAgain() throws InterruptedException {
+    boolean haveGivenUpPositions() throws InterruptedException {
         for (Map.Entry<String, Running> group : groups.entrySet()) {
-            if (System.nanoTime() - deadline < 0
-                    && membersOf(group.getKey()).size() < group.getValue().members()) {
+            if (System.nanoTime() - deadline < 0 && !group.getValue().hasGivenUp(membersOf(group.getKey()))) {
                 return false;
             }
         }

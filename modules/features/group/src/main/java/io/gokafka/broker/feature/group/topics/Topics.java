@@ -81,6 +81,13 @@ public final class Topics {
         return Optional.ofNullable(group.header().topics().get(name)).filter(view::isGone);
     }
 
+    /** Whether a consumer group gets the topic only after the topic's restore. The group's members cannot have a position in that topic yet. */
+    public boolean awaitsRestore(Group group, String name) {
+        return !group.members().isEmpty()
+                && view.isBeingRestored(name)
+                && !group.header().topics().containsKey(name);
+    }
+
     /**
      * The header of a group with these members. A topic that was created again is left out until no member holds a partition of the deleted
      * topic: clients keep their position in a partition that is not revoked, and would skip the new topic's first records.
@@ -157,10 +164,11 @@ public final class Topics {
         subscription.pattern().ifPresent(pattern -> match(pattern, view.names()));
     }
 
-    /** The topics that members want and that exist, with their partition counts. */
+    /** The topics that members want and that exist, with their partition counts. A topic is left out until its restore has imported the offsets and has ended. */
     private SortedMap<String, Integer> partitionCounts(Group group, Map<String, Member> members) {
         SortedSet<String> wanted = new TreeSet<>();
         members.forEach((id, member) -> wanted.addAll(assignable(group, id, member.wants())));
+        wanted.removeIf(view::isBeingRestored);
         SortedMap<String, Integer> counts = new TreeMap<>();
         wanted.forEach(topic -> partitionCount(topic).ifPresent(count -> counts.put(topic, count)));
         return counts;

@@ -1,0 +1,98 @@
+package io.gokafka.broker.feature.group;
+
+import static io.gokafka.broker.feature.group.GroupWorld.result;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.GroupHeartbeat;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A restore replaces a topic while a member of a consumer group has a position in that topic. */
+@NullMarked
+final class RestoredTopicsTest {
+    private static final TopicPartition ZERO = new TopicPartition("t", 0);
+    private static final long RESTORED = 3;
+    private static final long OLD_POSITION = 13;
+
+    private final GroupWorld world = new GroupWorld();
+    private int epoch;
+
+    @BeforeEach
+    void replaceTheTopic() {
+        world.metadata.create("t", 1);
+        epoch = world.join("a", "t").memberEpoch();
+        commit(OLD_POSITION);
+        world.metadata.delete("t");
+        world.metadata.create("t", 1);
+        world.metadata.copies.add("t");
+        world.metadata.restoring.add("t");
+        OffsetImport offsets = new OffsetImport(Map.of(ZERO, CommittedOffset.of(RESTORED)), Set.of());
+        result(world.coordinator().importOffsets(GroupWorld.GROUP, offsets, true, () -> {}));
+        world.pass(GroupWorld.TICK);
+    }
+
+    @Test
+    void aSlowMemberKeepsTheRestoredOffsetAfterTheRestoreAndAFailOver() {
+        endRestore();
+        world.failOver();
+        for (int second = 0; second < 50; second++) {
+            world.pass(Duration.ofSeconds(1));
+            assertEquals(List.of(), heartbeat(ZERO));
+        }
+        commit(OLD_POSITION);
+        assertEquals(RESTORED, committed());
+
+        var _ = heartbeat();
+        world.pass(GroupWorld.TICK);
+        assertEquals(List.of(ZERO), heartbeat());
+        assertEquals(RESTORED, committed());
+        commit(RESTORED + 1);
+        assertEquals(RESTORED + 1, committed());
+    }
+
+    @Test
+    void theTopicIsAssignedOnlyAfterTheRestore() {
+        assertEquals(List.of(), heartbeat(ZERO));
+        var _ = heartbeat();
+        world.pass(GroupWorld.TICK);
+        assertEquals(List.of(), heartbeat());
+        commit(OLD_POSITION);
+        assertEquals(RESTORED, committed());
+
+        endRestore();
+        assertEquals(List.of(ZERO), heartbeat());
+        commit(RESTORED + 1);
+        assertEquals(RESTORED + 1, committed());
+    }
+
+    private void endRestore() {
+        world.metadata.restoring.clear();
+        world.metadata.copies.clear();
+        world.pass(GroupWorld.TICK);
+    }
+
+    /** Returns the partitions that the member shall have. */
+    private List<TopicPartition> heartbeat(TopicPartition... owned) {
+        GroupHeartbeat.Result told = world.stay("a", epoch, owned);
+        epoch = told.memberEpoch();
+        return told.assignment().orElse(List.of(owned));
+    }
+
+    private void commit(long offset) {
+        result(world.commit(Optional.of(new CommitOffsets.Member("a", epoch)), ZERO, offset));
+    }
+
+    private long committed() {
+        return Objects.requireNonNull(world.offsets().get(ZERO)).offset();
+    }
+}
