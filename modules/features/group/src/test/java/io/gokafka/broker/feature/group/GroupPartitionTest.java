@@ -106,7 +106,10 @@ final class GroupPartitionTest {
                 "the offsets are in the log",
                 () -> partition.replica().log().bounds().lastIndex() > before);
         CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
+        // The marker reads the state twice. Each of these reads queues behind one of the marker's reads.
         assertEquals(Map.of(), offsets());
+        assertEquals(Map.of(), offsets());
+        assertFalse(ended.isDone());
         log.commitsAtOnce();
         log.commit();
         Await.result(commit);
