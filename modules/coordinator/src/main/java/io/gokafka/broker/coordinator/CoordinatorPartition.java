@@ -20,6 +20,7 @@ import io.gokafka.broker.partition.StoredBatches;
 import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateMachine;
+import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.topic.TopicConfig;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -51,12 +52,12 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
     private volatile boolean closed;
 
     private <S extends ReplicatedState> CoordinatorPartition(
-            CoordinatorType<S, C> type, S state, TopicPartition name, Replica replica) {
+            CoordinatorType<S, C> type, S state, TopicPartition name, Replica replica, Loop.Driver driver) {
         this.state = state;
         this.name = name;
         this.replica = replica;
-        StateMachine<S> started =
-                StateMachine.start(state, new ReplayLog(replica), type.clock(), type.name() + "-" + name, (_, _) -> {});
+        StateMachine<S> started = StateMachine.start(
+                state, new ReplayLog(replica), type.clock(), type.name() + "-" + name, (_, _) -> {}, driver);
         this.machine = started;
         this.coordinator = type.newCoordinator().apply(new CoordinatorContext<>(name, started, this::leaderTerm));
         this.reader = new PartitionReader(replica);
@@ -71,10 +72,21 @@ public final class CoordinatorPartition<C extends Coordinator> implements Hosted
      */
     public static <S extends ReplicatedState, C extends Coordinator> CoordinatorPartition<C> open(
             CoordinatorType<S, C> type, TopicPartition name, LogId id, Storage storage, LogConfig config) {
+        return open(type, name, id, storage, config, Loop.Driver.THREADS);
+    }
+
+    /** The same, with a driver that decides which thread owns the state. */
+    public static <S extends ReplicatedState, C extends Coordinator> CoordinatorPartition<C> open(
+            CoordinatorType<S, C> type,
+            TopicPartition name,
+            LogId id,
+            Storage storage,
+            LogConfig config,
+            Loop.Driver driver) {
         ReplicaStore store = storage.open(id, config);
         S state = type.newState().get();
         try {
-            return new CoordinatorPartition<>(type, state, name, Replica.create(id, store));
+            return new CoordinatorPartition<>(type, state, name, Replica.create(id, store), driver);
         } catch (RuntimeException e) {
             release(state);
             store.close(); // so that a damaged store can be set aside

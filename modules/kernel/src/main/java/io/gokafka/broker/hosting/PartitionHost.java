@@ -14,6 +14,7 @@ import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.peer.PartitionLeaders;
+import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
 import java.lang.System.Logger.Level;
@@ -73,6 +74,7 @@ public final class PartitionHost implements AutoCloseable {
      *
      * @param repairs repairs the broker's damaged logs
      * @param freeSpace tells whether replicas that a full disk has stopped can go on
+     * @param driver runs the worker and its jobs
      */
     public PartitionHost(
             BrokerId self,
@@ -83,7 +85,8 @@ public final class PartitionHost implements AutoCloseable {
             HostedPartitions hosted,
             Repairs repairs,
             FreeSpace freeSpace,
-            PartitionLeaders leaders) {
+            PartitionLeaders leaders,
+            Loop.Driver driver) {
         this.self = self;
         this.metadata = metadata;
         this.storage = storage;
@@ -92,14 +95,15 @@ public final class PartitionHost implements AutoCloseable {
         this.repairs = repairs;
         this.ties = new GroupTies(self, storage.list());
         this.voters = new VotersAlignment(self, hosted.pace(), consensus::reachable, this::changed);
-        this.successors = new Successors(self, leaders, this::changed);
+        this.successors = new Successors(self, leaders, this::changed, driver);
         this.faults = new ReplicaFaults(self, metadata, ties, successors, repairs, freeSpace, hosted.absences());
         this.opening = new PartitionOpening(metadata, consensus, factory, hosted, this::stopped, agenda::touch);
         this.worker = Worker.of("partition-host", INTERVAL, this::pass);
         this.jobs = new PartitionJobs(this::mostJobs, worker::wake);
-        this.releases = new Releases(self, leaders, this::changed);
+        this.releases = new Releases(self, leaders, this::changed, driver);
         hosted.arrivals().onAsked(this::prefer);
-        worker.begin();
+        driver.drive(jobs);
+        driver.drive(worker);
         metadata.onChange(image -> wake());
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.broker.hosting;
 
 import io.gokafka.api.LogId;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.thread.Loop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: jobs run on virtual threads, which end when idle. A job's follow-up runs when the worker of the {@link PartitionHost} calls
  * {@link #settle}; until then the partition is busy. {@link #prefer} and {@link #isInUse} are for any thread.
  */
-final class PartitionJobs implements AutoCloseable {
+final class PartitionJobs implements Loop, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
@@ -40,6 +41,7 @@ final class PartitionJobs implements AutoCloseable {
     private final Map<PartitionKey, LogId> busy = new ConcurrentHashMap<>();
     private final Queue<Runnable> ended = new ConcurrentLinkedQueue<>();
     private final JobPause pause = new JobPause();
+    private boolean hasBegun;
     private boolean closed;
 
     /**
@@ -97,8 +99,24 @@ final class PartitionJobs implements AutoCloseable {
         }
     }
 
+    /** Lets the jobs that are added from now on run on threads. */
+    @Override
+    public synchronized void begin() {
+        hasBegun = true;
+    }
+
+    @Override
+    public boolean step() {
+        Runnable job = poll();
+        if (job == null) {
+            return false;
+        }
+        job.run();
+        return true;
+    }
+
     private synchronized void startThread() {
-        if (threads.size() < limit.most(!preferred.isEmpty())) {
+        if (hasBegun && threads.size() < limit.most(!preferred.isEmpty())) {
             Thread thread = Thread.ofVirtual().name("partition-job").unstarted(this::work);
             threads.add(thread);
             thread.start();
@@ -146,8 +164,7 @@ final class PartitionJobs implements AutoCloseable {
 
     private synchronized @Nullable Runnable next() {
         boolean areTooMany = threads.size() > limit.most(!preferred.isEmpty());
-        Map.@Nullable Entry<PartitionKey, Runnable> next =
-                areTooMany ? null : preferred.isEmpty() ? others.pollFirstEntry() : preferred.pollFirstEntry();
+        Runnable next = areTooMany ? null : poll();
         if (next == null) {
             threads.remove(Thread.currentThread());
             return null;
@@ -155,7 +172,12 @@ final class PartitionJobs implements AutoCloseable {
         if (!preferred.isEmpty() || !others.isEmpty()) {
             startThread(); // the limit may have risen
         }
-        return next.getValue();
+        return next;
+    }
+
+    private synchronized @Nullable Runnable poll() {
+        Map.@Nullable Entry<PartitionKey, Runnable> first = (preferred.isEmpty() ? others : preferred).pollFirstEntry();
+        return first == null ? null : first.getValue();
     }
 
     /** Interrupts the running jobs, drops the queued jobs, and waits up to {@link #PATIENCE} for the threads. */

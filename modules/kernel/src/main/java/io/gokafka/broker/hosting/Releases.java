@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.peer.PartitionLeaders;
+import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
 import java.util.List;
@@ -27,11 +28,12 @@ final class Releases implements AutoCloseable {
     private final Set<PartitionKey> released = ConcurrentHashMap.newKeySet();
     private final Worker worker;
 
-    Releases(BrokerId self, PartitionLeaders leaders, Consumer<PartitionKey> onRelease) {
+    Releases(BrokerId self, PartitionLeaders leaders, Consumer<PartitionKey> onRelease, Loop.Driver driver) {
         this.self = self;
         this.leaders = leaders;
         this.onRelease = onRelease;
-        worker = Worker.start("releases", INTERVAL, this::pass);
+        worker = Worker.of("releases", INTERVAL, this::pass);
+        driver.drive(worker);
     }
 
     /** Whether a replica may be closed. Never waits: the leader is asked from now on, until {@link #forget}. */

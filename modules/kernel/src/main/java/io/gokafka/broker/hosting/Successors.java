@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.BrokerId;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.peer.PartitionLeaders;
+import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
 import java.util.List;
@@ -28,14 +29,15 @@ final class Successors implements AutoCloseable {
     private final Set<PartitionKey> led = ConcurrentHashMap.newKeySet();
     private final Worker worker;
 
-    Successors(BrokerId self, PartitionLeaders leaders, Consumer<PartitionKey> onAnswer) {
+    Successors(BrokerId self, PartitionLeaders leaders, Consumer<PartitionKey> onAnswer, Loop.Driver driver) {
         this.self = self;
         this.leaders = leaders;
         this.onAnswer = onAnswer;
-        worker = Worker.start("successors", Duration.ofDays(1), () -> {
+        worker = Worker.of("successors", Duration.ofDays(1), () -> {
             ask(true);
             ask(false);
         });
+        driver.drive(worker);
     }
 
     /**

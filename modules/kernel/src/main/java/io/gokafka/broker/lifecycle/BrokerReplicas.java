@@ -21,6 +21,7 @@ import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.partition.TableBudget;
 import io.gokafka.broker.partition.TransactionCheck;
 import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.tier.TieredReads;
 import io.gokafka.broker.topic.TopicConfig;
@@ -122,7 +123,8 @@ final class BrokerReplicas {
                         hosted,
                         disk.repairs(),
                         disk.space(),
-                        kernel.partitionLeaders()));
+                        kernel.partitionLeaders(),
+                        Loop.Driver.THREADS));
     }
 
     private PartitionServices services(FeatureContext installed) {

@@ -1,5 +1,6 @@
 package io.gokafka.broker.state;
 
+import io.gokafka.broker.thread.Loop;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -10,32 +11,35 @@ import java.util.function.Consumer;
  *
  * <p>Threading: safe for use by several threads.
  */
-final class Mailbox implements AutoCloseable {
+final class Mailbox implements Loop, AutoCloseable {
     /** Bounds the memory of what waits; its users are requests, whose number is bounded elsewhere too. */
     private static final int CAPACITY = 100_000;
 
     private static final long CLOSE_SECONDS = 10;
 
     private final LinkedBlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final Consumer<Throwable> onFault;
     private final Thread thread;
     private volatile boolean closed;
 
     Mailbox(String name, Consumer<Throwable> onFault) {
-        thread = Thread.ofVirtual().name(name).unstarted(() -> {
-            try {
-                work();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (RuntimeException | Error e) {
-                onFault.accept(e);
-            } finally {
-                closed = true;
-            }
-        });
+        this.onFault = onFault;
+        thread = Thread.ofVirtual().name(name).unstarted(this::work);
     }
 
-    void start() {
+    @Override
+    public void begin() {
         thread.start();
+    }
+
+    @Override
+    public boolean step() {
+        Runnable task = closed ? null : tasks.poll();
+        if (task == null) {
+            return false;
+        }
+        run(task);
+        return true;
     }
 
     /** Adds a task that somebody asks for; false when there are too many, or none is taken any more. */
@@ -59,6 +63,12 @@ final class Mailbox implements AutoCloseable {
             return;
         }
         post(() -> closed = true);
+        if (thread.getState() == Thread.State.NEW) {
+            while (!closed) {
+                step();
+            }
+            return;
+        }
         try {
             thread.join(java.time.Duration.ofSeconds(CLOSE_SECONDS));
         } catch (InterruptedException e) {
@@ -66,12 +76,27 @@ final class Mailbox implements AutoCloseable {
         }
     }
 
-    private void work() throws InterruptedException {
-        while (!closed) {
-            Runnable task = tasks.poll(1, TimeUnit.HOURS);
-            if (task != null) {
-                task.run();
+    private void work() {
+        try {
+            while (!closed) {
+                Runnable task = tasks.poll(1, TimeUnit.HOURS);
+                if (task != null) {
+                    run(task);
+                }
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            closed = true;
+        }
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error e) {
+            onFault.accept(e);
+            closed = true;
         }
     }
 }

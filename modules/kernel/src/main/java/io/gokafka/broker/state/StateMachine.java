@@ -7,6 +7,7 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.Snapshot;
+import io.gokafka.broker.thread.Loop;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -71,10 +72,21 @@ public final class StateMachine<S extends ReplicatedState>
      */
     public static <S extends ReplicatedState> StateMachine<S> start(
             S state, ReplayLog log, InstantSource clock, String name, ObjLongConsumer<S> onApplied) {
+        return start(state, log, clock, name, onApplied, Loop.Driver.THREADS);
+    }
+
+    /** The same, with a driver that decides which thread owns the state. */
+    public static <S extends ReplicatedState> StateMachine<S> start(
+            S state,
+            ReplayLog log,
+            InstantSource clock,
+            String name,
+            ObjLongConsumer<S> onApplied,
+            Loop.Driver driver) {
         StateMachine<S> machine = new StateMachine<>(state, log, clock, name, onApplied);
         log.onSnapshotRequest(machine::saveSoon);
         log.snapshot().ifPresent(machine::restore);
-        machine.mailbox.start();
+        driver.drive(machine.mailbox);
         return machine;
     }
 

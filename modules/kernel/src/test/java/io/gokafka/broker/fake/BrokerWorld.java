@@ -56,6 +56,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
@@ -69,10 +70,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** All of a broker between its transports and its plugins, on fakes: metadata, partitions, and the handlers of requests. */
+/**
+ * All of a broker between its transports and its plugins, on fakes: metadata, partitions, and the handlers of requests.
+ *
+ * <p>A test of what the broker does in the background uses a {@link #stepped} world, so that it never races the partition host.
+ */
 public final class BrokerWorld implements AutoCloseable {
     /** This broker. */
     public static final BrokerId SELF = new BrokerId("self");
@@ -82,6 +88,8 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** After all terms in which this broker leads. */
     private static final long LATER_TERM = 100;
+
+    private static final ConsensusLimits ALL_ABILITIES = new ConsensusLimits("test", true, true);
 
     private static final Path WORKING_DIRECTORY = Path.of("").toAbsolutePath();
     /** The broker's settings. */
@@ -129,6 +137,8 @@ public final class BrokerWorld implements AutoCloseable {
     private final LeaderReports reports;
     private final PartitionFactory factory;
     private final FreeSpace freeSpace;
+    private final Stepper stepper = new Stepper();
+    private final Loop.Driver driver;
     private HostedPartitions running = hosted;
     private PartitionHost host;
 
@@ -144,7 +154,7 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** With a consensus that declares these limits. */
     public BrokerWorld(ConsensusLimits limits) {
-        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits, _ -> List.of());
+        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits, _ -> List.of(), false);
     }
 
     /** With features, which are made from a monotonic clock that {@link #passForGroups} sets ahead. */
@@ -154,14 +164,26 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** With features, on a storage. */
     public BrokerWorld(Storage storage, FreeSpace freeSpace, Function<LongSupplier, List<BrokerFeature>> wanted) {
-        this(storage, freeSpace, new ConsensusLimits("test", true, true), wanted);
+        this(storage, freeSpace, ALL_ABILITIES, wanted, false);
+    }
+
+    /** A broker whose partition host works only inside {@link #settle}, {@link #until}, {@link #result} and the methods that create topics. */
+    public static BrokerWorld stepped(Storage storage, FreeSpace freeSpace) {
+        return new BrokerWorld(storage, freeSpace, ALL_ABILITIES, _ -> List.of(), true);
+    }
+
+    /** The same, in memory. */
+    public static BrokerWorld stepped() {
+        return stepped(new MemoryDisk().open(), FreeSpace.ALWAYS);
     }
 
     private BrokerWorld(
             Storage storage,
             FreeSpace freeSpace,
             ConsensusLimits limits,
-            Function<LongSupplier, List<BrokerFeature>> wanted) {
+            Function<LongSupplier, List<BrokerFeature>> wanted,
+            boolean isStepped) {
+        this.driver = isStepped ? stepper : Loop.Driver.THREADS;
         this.freeSpace = freeSpace;
         slices = new CountingStorage(storage);
         metadata = ClusterMetadata.create(
@@ -235,7 +257,25 @@ public final class BrokerWorld implements AutoCloseable {
                 running,
                 repairs,
                 freeSpace,
-                (keys, replica, confirmed) -> leaders.ask(keys, replica, confirmed));
+                (keys, replica, confirmed) -> leaders.ask(keys, replica, confirmed),
+                driver);
+    }
+
+    /** Lets the metadata catch up with all that the test has done. In a stepped world, the host then checks every partition and finishes its jobs. */
+    public void settle() {
+        var _ = Await.outcome(metadata.confirmedIndex()); // queues behind the earlier work of the metadata's thread
+        host.wake();
+        stepper.settle();
+    }
+
+    /** Waits for a condition, and lets a stepped host work meanwhile. */
+    public void until(String what, BooleanSupplier condition) {
+        stepper.until(what, condition);
+    }
+
+    /** Waits for a result, and lets a stepped host work meanwhile. */
+    public <T> T result(CompletableFuture<T> future) {
+        return stepper.result(future);
     }
 
     /** Closes all partitions and begins anew with what is stored; what is open then is not in {@link #hosted}. */
@@ -277,7 +317,7 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** Creates a topic; this broker gets a replica of each partition if it is one of so many. */
     public void createTopic(String name, int partitions, int replicas) {
-        Await.result(send(new CreateTopic(name, partitions, replicas, Map.of(), false)));
+        result(send(new CreateTopic(name, partitions, replicas, Map.of(), false)));
         if (replicas == consensus.reachable().size()) {
             for (int partition = 0; partition < partitions; partition++) {
                 awaitBegun(name, partition);
@@ -287,14 +327,17 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** Waits until a new partition takes markers and share fetches. The answer to its creation may come earlier. */
     public void awaitBegun(String topic, int partition) {
-        HostedPartition open = Await.value("the partition is open", () -> hosted.find(topic, partition));
-        Await.until("the host has noted the first leader", open.replica()::hasBegun);
+        until(
+                "the partition is open, and the host has noted its first leader",
+                () -> hosted.find(topic, partition)
+                        .filter(open -> open.replica().hasBegun())
+                        .isPresent());
     }
 
     /** Creates a topic of one partition that nobody leads yet: the answer, which comes once it can be used, is not waited for. */
     public void beginTopic(String name) {
         var _ = send(new CreateTopic(name, 1, 1, Map.of(), false));
-        Await.until(
+        until(
                 "the partition is open",
                 () -> hosted.find(name, 0).flatMap(p -> p.replica().status()).isPresent());
     }
@@ -342,7 +385,7 @@ public final class BrokerWorld implements AutoCloseable {
         return consensus.group(log);
     }
 
-    /** Makes a pass of the host soon, as a change of the metadata does. */
+    /** The host of the running partitions. */
     public PartitionHost host() {
         return host;
     }

@@ -12,7 +12,6 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.fake.FakeGroup;
-import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +25,7 @@ final class GroupBeginningTest {
 
     @BeforeEach
     void start() {
-        world = new BrokerWorld();
+        world = BrokerWorld.stepped();
         world.consensus.leadWhenTold();
         world.beginTopic("orders");
         group = world.group("orders", 0);
@@ -48,7 +47,7 @@ final class GroupBeginningTest {
     void aGroupMayBeNewUntilTheClusterKnowsThatItHadALeader() {
         assertTrue(group.mayBeNew());
         group.lead();
-        Await.until("the cluster knows its leader", () -> !group.mayBeNew());
+        world.until("the cluster knows its leader", () -> !group.mayBeNew());
     }
 
     /** What the metadata says that a broker finds at its start is old: a leader may have been told of since. */
@@ -57,7 +56,7 @@ final class GroupBeginningTest {
         world.metadata.heardOf(world.metadata.latest().index() + 1);
         assertFalse(group.mayBeNew());
         world.beginTopic("another");
-        Await.until("the metadata is of now", () -> group.mayBeNew());
+        world.until("the metadata is of now", () -> group.mayBeNew());
     }
 
     @Test
@@ -65,6 +64,7 @@ final class GroupBeginningTest {
         FakeGroup metadata = world.consensus.group(LogId.CLUSTER);
         metadata.holdCommits();
         group.lead();
+        world.settle();
         assertEquals(ErrorCode.NO_LEADER, refusal().orElseThrow().code());
         assertEquals(
                 0,
@@ -77,6 +77,6 @@ final class GroupBeginningTest {
                         .endOffset());
         metadata.commitsAtOnce();
         metadata.commit();
-        Await.until("records are taken", () -> refusal().isEmpty());
+        world.until("records are taken", () -> refusal().isEmpty());
     }
 }

@@ -1,5 +1,8 @@
 package io.gokafka.broker.hosting;
 
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.CorruptLogException;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker on files whose groups are fake, for the tests of its {@link PartitionHost}. */
+/** A broker on files whose groups are fake, for tests that step its {@link PartitionHost}. */
 abstract class HostFixture {
     static final BrokerId OTHER = new BrokerId("other");
 
@@ -48,7 +51,7 @@ abstract class HostFixture {
     void start() {
         Storage files =
                 new FileStorageProvider().open(new StorageContext(folder, Settings.defaults(), Clock.systemUTC()));
-        world = new BrokerWorld(filledBy(files), freeSpace);
+        world = BrokerWorld.stepped(filledBy(files), freeSpace);
     }
 
     private Storage filledBy(Storage files) {
@@ -85,6 +88,13 @@ abstract class HostFixture {
 
     Replica replica(String topic) {
         return partition(topic).replica();
+    }
+
+    /** Lets the host work, and checks that a new replica has taken the place of an earlier one. */
+    void assertReopened(String topic, Replica earlier) {
+        world.settle();
+        assertNotSame(earlier, replica(topic));
+        assertTrue(replica(topic).status().isPresent());
     }
 
     /** Here and on another broker. */

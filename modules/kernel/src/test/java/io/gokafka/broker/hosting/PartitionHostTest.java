@@ -24,7 +24,6 @@ import io.gokafka.broker.peer.PartitionLeaders;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -44,12 +43,13 @@ final class PartitionHostTest extends HostFixture {
     @Test
     void replicasAreOpenedAndDeletedAsTopicsAre() throws IOException {
         world.createTopic("orders", 3);
-        Await.until("all are open", () -> world.hosted.all().size() == 3);
+        assertEquals(3, world.hosted.all().size());
         LogId log = replica("orders").id();
         assertTrue(names().contains(log.value()));
-        Await.result(world.send(new DeleteTopic("orders")));
-        Await.until("none is there", () -> world.hosted.all().isEmpty());
-        Await.until("nor is its log", () -> !uncheckedNames().contains(log.value()));
+        world.result(world.send(new DeleteTopic("orders")));
+        world.settle();
+        assertTrue(world.hosted.all().isEmpty());
+        assertFalse(names().contains(log.value()));
     }
 
     @Test
@@ -58,12 +58,7 @@ final class PartitionHostTest extends HostFixture {
         world.join(OTHER);
         Await.result(world.metadata.createTopic(
                 new CreateTopic("orders", 0, 0, Map.of(), false, List.of(List.of(BrokerWorld.SELF, OTHER)))));
-        Await.until(
-                "the partition is led",
-                () -> world.hosted
-                        .find("orders", 0)
-                        .filter(partition -> partition.replica().isLeader())
-                        .isPresent());
+        world.settle();
         FakeGroup group = world.group("orders", 0);
         group.holdNewVoters();
         world.join(third);
@@ -74,7 +69,7 @@ final class PartitionHostTest extends HostFixture {
 
         Await.result(world.metadata.change(_ -> List.of(new ClusterRecord.DrainSet(BrokerWorld.SELF, true))));
 
-        Await.until(
+        world.until(
                 "the other voter is preferred", () -> group.status().voters().equals(List.of(OTHER, BrokerWorld.SELF)));
     }
 
@@ -82,7 +77,7 @@ final class PartitionHostTest extends HostFixture {
         createReplicated("orders");
         Await.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
         FakeGroup group = world.group("orders", 0);
-        Await.until("this broker is preferred", () -> group.status().voters().equals(List.of(BrokerWorld.SELF, OTHER)));
+        world.until("this broker is preferred", () -> group.status().voters().equals(List.of(BrokerWorld.SELF, OTHER)));
         group.matched(OTHER, group.status().commitIndex());
         return group;
     }
@@ -91,7 +86,7 @@ final class PartitionHostTest extends HostFixture {
     void aLeaderThatIsMovedAwayHandsOverWhileItStillVotes() {
         FakeGroup group = ledWithOther();
         moveToOther("orders");
-        Await.until(
+        world.until(
                 "the other broker leads", () -> group.status().role().leader().equals(Optional.of(OTHER)));
         assertEquals(List.of(OTHER, BrokerWorld.SELF), group.status().voters());
     }
@@ -101,14 +96,14 @@ final class PartitionHostTest extends HostFixture {
         FakeGroup group = ledWithOther();
         world.hosted.pace().pause(Duration.ofHours(1));
         moveToOther("orders");
-        world.createTopic("payments", 1, 2); // looked at after "orders"
+        world.settle();
         assertEquals(List.of(BrokerWorld.SELF, OTHER), group.status().voters());
         assertFalse(group.listener().isFitToLead(OTHER));
 
         world.hosted.pace().resume();
 
         assertTrue(group.listener().isFitToLead(OTHER));
-        Await.until("the move goes on", () -> !group.status().isLeader());
+        world.until("the move goes on", () -> !group.status().isLeader());
     }
 
     @Test
@@ -119,21 +114,12 @@ final class PartitionHostTest extends HostFixture {
             var _ = pin.note();
             world.group("orders", 0).learn(OTHER);
             moveToOther("orders");
-            world.createTopic("payments", 1, 2); // looked at after "orders"
+            world.settle();
             assertTrue(world.hosted.find("orders", 0).isPresent());
             assertEquals(1, pin.read(0, 1, _ -> {}).end());
         }
-        world.host().wake();
-        Await.until(
-                "the replica is let go", () -> world.hosted.find("orders", 0).isEmpty());
-    }
-
-    private List<String> uncheckedNames() {
-        try {
-            return names();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        world.settle();
+        assertTrue(world.hosted.find("orders", 0).isEmpty());
     }
 
     @Test
@@ -151,13 +137,14 @@ final class PartitionHostTest extends HostFixture {
 
     /** On a full disk, the entry that lets the replica go never arrives. */
     @Test
-    void leaderReleasesAReplicaThatIsStillAVoterByItsOwnLog() {
+    void leaderReleasesAReplicaThatIsStillAVoterByItsOwnLog() throws IOException {
         createReplicated("orders");
         world.group("orders", 0).follow(Optional.of(OTHER));
         LogId log = replica("orders").id();
         world.leaders = (keys, _, _) -> answers(keys, false);
         moveToOther("orders");
-        Await.until("it is deleted", () -> !uncheckedNames().contains(log.value()));
+        world.settle();
+        assertFalse(names().contains(log.value()));
     }
 
     @Test
@@ -167,13 +154,8 @@ final class PartitionHostTest extends HostFixture {
         Replica first = replica("orders");
         world.leaders = (keys, _, _) -> answers(keys, !first.takesPart());
         moveToOther("orders");
-        Await.until("its stored log is opened again", () -> {
-            world.host().wake();
-            return world.hosted
-                    .find("orders", 0)
-                    .filter(now -> !now.replica().equals(first))
-                    .isPresent();
-        });
+        world.settle(); // closes the replica
+        assertReopened("orders", first);
         assertEquals(1, replica("orders").log().bounds().endOffset());
     }
 
@@ -193,21 +175,19 @@ final class PartitionHostTest extends HostFixture {
 
     /** The new replicas may not have the log yet: with them alone the group would have no majority. */
     @Test
-    void aReplicaThatIsBeingMovedAwayIsThereAgainAfterARestart() {
+    void aReplicaThatIsBeingMovedAwayIsThereAgainAfterARestart() throws IOException {
         createReplicated("orders");
         FakeGroup group = world.group("orders", 0);
         group.follow(Optional.empty());
         LogId log = replica("orders").id();
         moveToOther("orders");
         HostedPartitions now = world.restartPartitions();
-        // It is found before it has joined its group, and until then the world has the closed group.
-        Await.until(
-                "it is open",
-                () -> now.find("orders", 0).flatMap(p -> p.replica().status()).isPresent());
+        world.settle();
+        assertTrue(now.find("orders", 0).isPresent());
         world.consensus.group(log).learn(OTHER);
-        world.host().wake();
-        Await.until("it is let go", () -> now.find("orders", 0).isEmpty());
-        Await.until("and deleted", () -> !uncheckedNames().contains(log.value()));
+        world.settle();
+        assertTrue(now.find("orders", 0).isEmpty());
+        assertFalse(names().contains(log.value()));
     }
 
     @Test
@@ -219,13 +199,8 @@ final class PartitionHostTest extends HostFixture {
         group.beforeClose(() -> group.follow(Optional.of(OTHER)));
         group.learn(OTHER);
         moveToOther("orders");
-        Await.until("its stored log is opened again", () -> {
-            world.host().wake();
-            return world.hosted
-                    .find("orders", 0)
-                    .filter(now -> !now.replica().equals(first))
-                    .isPresent();
-        });
+        world.settle(); // closes the replica
+        assertReopened("orders", first);
         assertEquals(1, replica("orders").log().bounds().endOffset());
     }
 
@@ -249,25 +224,25 @@ final class PartitionHostTest extends HostFixture {
         group.lead();
         group.learn(OTHER);
         moveToOther("orders");
-        world.createTopic("payments", 1, 2); // looked at after "orders"
+        world.settle();
         assertTrue(world.hosted.find("orders", 0).isPresent());
         group.commit();
-        world.host().wake();
-        Await.until("it is let go", () -> world.hosted.find("orders", 0).isEmpty());
+        world.settle();
+        assertTrue(world.hosted.find("orders", 0).isEmpty());
     }
 
     /** A replica that is being filled has no vote either, and may have been assigned since. */
     @Test
     void byMetadataFromBeforeTheStartNoReplicaIsDeleted() {
         createReplicated("orders");
-        world.metadata.heardOf(Long.MAX_VALUE); // before the move, which starts a pass of the host
         moveToOther("orders");
+        world.metadata.heardOf(Long.MAX_VALUE);
         world.group("orders", 0).learn(OTHER);
-        world.beginTopic("payments"); // looked at after "orders"
+        world.settle();
         assertTrue(world.hosted.find("orders", 0).isPresent());
         world.metadata.heardOf(1);
-        world.host().wake();
-        Await.until("it is let go", () -> world.hosted.find("orders", 0).isEmpty());
+        world.settle();
+        assertTrue(world.hosted.find("orders", 0).isEmpty());
     }
 
     @Test
@@ -278,23 +253,26 @@ final class PartitionHostTest extends HostFixture {
         PartitionKey elsewhere = new PartitionKey(new UUID(1, 1), 0);
         world.metadata.heardOf(Long.MAX_VALUE);
         HostedPartitions before = world.restartPartitions();
-        Await.until("it is open", () -> before.find(key).isPresent());
-        world.host().close();
+        world.settle();
+        assertTrue(before.find(key).isPresent());
         assertTrue(before.mayCome(elsewhere), "the metadata is from before the start");
 
         world.metadata.heardOf(1);
         HostedPartitions now = world.restartPartitions();
-        Await.until("all are there", () -> !now.mayCome(elsewhere) && !now.mayCome(key));
+        world.settle();
+        assertFalse(now.mayCome(elsewhere));
+        assertFalse(now.mayCome(key));
         full.set(true);
         now.find(key)
                 .orElseThrow()
                 .replica()
                 .fail(new StorageException("log has failed", new IOException("No space left on device")));
-        world.host().wake();
-        Await.until("it waits for space", () -> now.find(key).isEmpty());
+        world.settle();
+        assertTrue(now.find(key).isEmpty(), "it waits for space");
         assertTrue(now.mayCome(key));
         full.set(false);
-        world.host().wake();
-        Await.until("it is open", () -> now.find(key).isPresent() && !now.mayCome(key));
+        world.settle();
+        assertTrue(now.find(key).isPresent());
+        assertFalse(now.mayCome(key));
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The order in which partitions are worked on, and who hears of the end. */
@@ -26,6 +27,11 @@ final class PartitionJobsTest {
     private final List<Integer> done = new CopyOnWriteArrayList<>();
     private final CountDownLatch gate = new CountDownLatch(1);
     private final PartitionJobs jobs = new PartitionJobs(areAwaited -> 1, ended::incrementAndGet);
+
+    @BeforeEach
+    void begin() {
+        jobs.begin();
+    }
 
     @AfterEach
     void close() {
@@ -123,6 +129,7 @@ final class PartitionJobsTest {
             }
         };
         try (PartitionJobs busy = new PartitionJobs(_ -> PartitionJobs.most(false), () -> {})) {
+            busy.begin();
             for (int partition = 0; partition < count; partition++) {
                 busy.add(key(partition), log(partition), false, job, _ -> {});
             }

@@ -3,7 +3,6 @@ package io.gokafka.broker.hosting;
 import static io.gokafka.broker.fake.TestBatches.plain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,15 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Which replicas a broker sets aside or opens again, after damage or a shortage. */
 final class ReplicaRepairTest extends HostFixture {
-    private void awaitAnother(String topic, Replica than) {
-        Await.until(
-                "the replica is another one",
-                () -> world.hosted
-                        .find(topic, 0)
-                        .filter(p -> p.replica() != than && p.replica().status().isPresent())
-                        .isPresent());
-    }
-
     @Test
     void aReplicaThatIsFoundDamagedBeginsAnewAndKeepsWhatItHadAside() throws IOException {
         createReplicated("orders");
@@ -50,7 +40,7 @@ final class ReplicaRepairTest extends HostFixture {
         Replica damaged = replica("orders");
         damaged.fail(new CorruptLogException("entry 2 is damaged"));
         world.reportLeader("orders", OTHER);
-        awaitAnother("orders", damaged);
+        assertReopened("orders", damaged);
         assertTrue(replica("orders").fault().isEmpty());
         assertEquals(0, replica("orders").log().bounds().endOffset());
         assertFalse(world.group("orders", 0).mayBeNew(), "others have what was acknowledged");
@@ -65,7 +55,7 @@ final class ReplicaRepairTest extends HostFixture {
         Replica left = replica("orders");
         left.fail(new ConsensusException.Diverged("the leader's log differs"));
         world.reportLeader("orders", OTHER);
-        awaitAnother("orders", left);
+        assertReopened("orders", left);
         assertEquals(0, replica("orders").log().bounds().endOffset());
         assertTrue(names().contains(left.id() + "~damaged"));
     }
@@ -78,11 +68,10 @@ final class ReplicaRepairTest extends HostFixture {
         full.set(true);
         damaged.fail(new CorruptLogException("entry 2 is damaged"));
         world.reportLeader("orders", OTHER);
-        Await.until("it is not there", () -> world.hosted.find("orders", 0).isEmpty());
-        world.host().wake();
+        world.settle();
+        assertTrue(world.hosted.find("orders", 0).isEmpty());
         full.set(false);
-        world.host().wake();
-        awaitAnother("orders", damaged);
+        assertReopened("orders", damaged);
         assertEquals(0, replica("orders").log().bounds().endOffset());
         assertFalse(world.group("orders", 0).mayBeNew(), "others have what was acknowledged");
         assertTrue(names().contains(damaged.id() + "~damaged"));
@@ -96,7 +85,7 @@ final class ReplicaRepairTest extends HostFixture {
         DamagedFiles.flipABit(folder, "first value");
         damaged.fail(Await.value("the scrub finds it", () -> damageIn(damaged)));
         world.reportLeader("orders", OTHER);
-        awaitAnother("orders", damaged);
+        assertReopened("orders", damaged);
     }
 
     private static Optional<CorruptLogException> damageIn(Replica replica) {
@@ -116,8 +105,7 @@ final class ReplicaRepairTest extends HostFixture {
         world.produce("orders", 0, plain("a"));
         Replica damaged = replica("orders");
         damaged.fail(new CorruptLogException("entry 2 is damaged"));
-        world.createTopic("another", 1);
-        Await.until("a pass was made", () -> world.hosted.find("another", 0).isPresent());
+        world.settle();
         assertSame(damaged, replica("orders"));
         assertFalse(names().contains(damaged.id() + "~damaged"));
     }
@@ -131,26 +119,26 @@ final class ReplicaRepairTest extends HostFixture {
         Await.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
         Replica found = replica("orders");
         found.fail(new CorruptLogException("entry 2 is damaged"));
-        createReplicated("payments"); // looked at after "orders"
+        world.settle();
         assertSame(found, replica("orders"));
         assertFalse(names().contains(found.id() + "~damaged"));
         world.reportLeader("orders", OTHER);
-        awaitAnother("orders", found);
+        assertReopened("orders", found);
         assertTrue(names().contains(found.id() + "~damaged"));
     }
 
     @Test
     void aLogThatIsFoundDamagedWhenItIsOpenedStaysUntilAnotherBrokerLeads() throws IOException {
         createReplicated("orders");
-        createReplicated("payments"); // looked at after "orders"
         world.produce("orders", 0, plain("a"));
         LogId log = replica("orders").id();
         unreadable.add(log);
         HostedPartitions now = world.restartPartitions();
-        Await.until("a pass was made", () -> now.find("payments", 0).isPresent());
+        world.settle();
         assertFalse(names().contains(log + "~damaged"));
         world.reportLeader("orders", OTHER);
-        Await.until("it has begun anew", () -> now.find("orders", 0).isPresent());
+        world.settle();
+        assertTrue(now.find("orders", 0).isPresent());
         assertTrue(names().contains(log + "~damaged"));
     }
 
@@ -166,8 +154,8 @@ final class ReplicaRepairTest extends HostFixture {
         };
         damaged.fail(new CorruptLogException("a file is missing"));
         world.reportLeader("orders", OTHER);
-        Await.until("the leader was asked in vain", () -> {
-            world.host().wake();
+        world.until("the leader was asked several times", () -> {
+            world.settle();
             return questions.get() > 2;
         });
         assertFalse(names().contains(damaged.id() + "~damaged"));
@@ -176,8 +164,7 @@ final class ReplicaRepairTest extends HostFixture {
         DescribeLeaders.Leader leader =
                 new DescribeLeaders.Leader(new DescribeLeaders.Partition(key.topic(), 0), true, 0, List.of(), 0);
         world.leaders = (_, _, _) -> new PartitionLeaders.Answers(Map.of(key, leader), Set.of());
-        world.host().wake();
-        awaitAnother("orders", damaged);
+        assertReopened("orders", damaged);
     }
 
     @Test
@@ -185,7 +172,7 @@ final class ReplicaRepairTest extends HostFixture {
         createReplicated("orders");
         Replica failed = replica("orders");
         failed.fail(new StorageException("log has failed", new IOException("Input/output error")));
-        createReplicated("another");
+        world.settle();
         assertSame(failed, replica("orders"));
     }
 
@@ -196,12 +183,10 @@ final class ReplicaRepairTest extends HostFixture {
         Replica stopped = replica("orders");
         freeSpace.fill();
         stopped.fail(new StorageException("log has failed", new IOException("No space left on device")));
-        createReplicated("another");
+        world.settle();
         assertSame(stopped, replica("orders"));
         freeSpace.leaveReserve();
-        world.host().wake();
-        awaitAnother("orders", stopped);
-        assertNotSame(stopped, replica("orders"));
+        assertReopened("orders", stopped);
         assertEquals(1, replica("orders").log().bounds().endOffset(), "what it had");
         assertFalse(world.group("orders", 0).mayBeNew());
         assertFalse(names().contains(stopped.id() + "~damaged"));
@@ -216,8 +201,8 @@ final class ReplicaRepairTest extends HostFixture {
         outOfFiles.set(true);
         stopped.fail(new StorageException(
                 "log has failed", new FileSystemException("segment", null, "Too many open files")));
-        world.host().wake();
-        Await.until("it waits", () -> world.hosted.find(key).isEmpty());
+        world.settle();
+        assertTrue(world.hosted.find(key).isEmpty());
         assertTrue(world.hosted.mayCome(key), "it has what was acknowledged");
         assertTrue(world.hosted.absences().find(key).orElseThrow().reason().contains("Too many open files"));
         assertEquals(List.of(), described("orders").available());
@@ -225,10 +210,10 @@ final class ReplicaRepairTest extends HostFixture {
 
         CompletableFuture<Long> written = CompletableFuture.supplyAsync(() -> world.produce("orders", 0, plain("b")));
         outOfFiles.set(false);
-        world.host().wake();
+        world.settle();
         assertEquals(1, Await.result(written), "after what it had");
         assertFalse(names().contains(stopped.id() + "~damaged"));
-        Await.until("it is in order", () -> described("orders").available().equals(List.of(BrokerWorld.SELF)));
+        world.until("it is in order", () -> described("orders").available().equals(List.of(BrokerWorld.SELF)));
     }
 
     private PartitionKey key(String topic) {
@@ -250,7 +235,7 @@ final class ReplicaRepairTest extends HostFixture {
         assertEquals(
                 Set.of(BrokerWorld.SELF, OTHER), Set.copyOf(described("orders").available()));
         replica("orders").fail(new StorageException("log has failed", new IOException("Input/output error")));
-        Await.until("it is missing", () -> described("orders").available().equals(List.of(OTHER)));
+        world.until("it is missing", () -> described("orders").available().equals(List.of(OTHER)));
     }
 
     /** It may have what was acknowledged: it is not passed over, as a damaged one is, when an operator lets another one lead. */
@@ -271,11 +256,10 @@ final class ReplicaRepairTest extends HostFixture {
         world.beginTopic("orders");
         Replica stopped = replica("orders");
         stopped.fail(new StorageException("vote cannot be stored", new IOException("No space left on device")));
-        world.host().wake();
-        awaitAnother("orders", stopped);
+        assertReopened("orders", stopped);
         FakeGroup group = world.group("orders", 0);
         assertTrue(group.mayBeNew());
         group.lead();
-        Await.until("the cluster knows its leader", () -> !group.mayBeNew());
+        world.until("the cluster knows its leader", () -> !group.mayBeNew());
     }
 }

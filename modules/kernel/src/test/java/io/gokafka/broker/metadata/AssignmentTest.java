@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.Test;
 final class AssignmentTest {
     private static final BrokerId OTHER = new BrokerId("other");
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = BrokerWorld.stepped();
     private final AtomicInteger looks = new AtomicInteger();
 
     @AfterEach
@@ -64,7 +63,7 @@ final class AssignmentTest {
         world.createTopic("t", 1);
         FakeGroup group = world.group("t", 0);
         assign(List.of(OTHER, SELF));
-        Await.until("the voters are changed", () -> group.status().voters().equals(List.of(OTHER, SELF)));
+        world.until("the voters are changed", () -> group.status().voters().equals(List.of(OTHER, SELF)));
     }
 
     @Test
@@ -75,7 +74,7 @@ final class AssignmentTest {
         ListReassignments all = new ListReassignments(Optional.empty());
         assertEquals(1, Await.result(world.sendAsBroker(all)).reassignments().size());
         try (MoveWatch _ = watchMoves()) {
-            Await.until(
+            world.until(
                     "the move is complete",
                     () -> Await.result(world.sendAsBroker(all)).reassignments().isEmpty());
         }
@@ -91,14 +90,14 @@ final class AssignmentTest {
         group.holdCommits();
         group.lead(); // as with each change of the voters
         Await.result(world.send(new ReassignPartition("t", 0, Optional.of(List.of(SELF, OTHER)))));
-        Await.until("the voters are changed", () -> group.status().voters().contains(OTHER));
+        world.until("the voters are changed", () -> group.status().voters().contains(OTHER));
 
         try (MoveWatch _ = watchMoves()) {
-            Await.until("it has looked again, or is done", () -> looks.get() > 1 || !isMoving());
+            world.until("it has looked again, or is done", () -> looks.get() > 1 || !isMoving());
             assertTrue(isMoving());
 
             group.commit();
-            Await.until("the move is complete", () -> !isMoving());
+            world.until("the move is complete", () -> !isMoving());
         }
     }
 
@@ -122,13 +121,13 @@ final class AssignmentTest {
         FakeGroup group = world.group("t", 0);
         LogId log = world.hosted.find("t", 0).orElseThrow().replica().id();
         assign(List.of(OTHER));
-        Await.until("the voters are changed", () -> group.status().voters().equals(List.of(OTHER)));
+        world.until("the voters are changed", () -> group.status().voters().equals(List.of(OTHER)));
+        world.settle();
         assertTrue(world.hosted.find("t", 0).isPresent());
         assertTrue(world.slices.storage().list().contains(log));
         group.learn(OTHER);
-        world.host().wake();
-        Await.until(
-                "the replica is removed", () -> !world.slices.storage().list().contains(log));
+        world.settle();
+        assertFalse(world.slices.storage().list().contains(log));
         assertTrue(world.hosted.find("t", 0).isEmpty());
     }
 
@@ -136,8 +135,7 @@ final class AssignmentTest {
     @Test
     void aPartitionWithoutALeaderIsWhereItsGroupSaysNotWhereItShallBe() {
         joinOther();
-        Await.result(world.send(new CreateTopic("t", 1, 2, Map.of(), false)));
-        Await.until("it is open", () -> world.hosted.find("t", 0).isPresent());
+        world.createTopic("t", 1, 2);
         List<BrokerId> voters = world.group("t", 0).status().voters();
         world.group("t", 0).follow(Optional.empty());
         assign(List.of(OTHER));
@@ -156,7 +154,7 @@ final class AssignmentTest {
     @Test
     void theMetadataLearnsWhoLeadsAPartition() {
         world.createTopic("t", 2);
-        Await.until("both are reported", () -> world.metadata.image().leaders().size() == 2);
+        world.until("both are reported", () -> world.metadata.image().leaders().size() == 2);
         assertEquals(
                 new ClusterImage.Leader(SELF, 1),
                 world.metadata.image().leaders().get(new PartitionKey(topic().id(), 1)));
@@ -167,7 +165,7 @@ final class AssignmentTest {
         Controller controller = new Controller(world.metadata, world.consensus);
         try (controller) {
             joinOther();
-            Await.until(
+            world.until(
                     "it votes on the metadata",
                     () -> world.metadata
                             .replica()
@@ -175,7 +173,7 @@ final class AssignmentTest {
                             .orElseThrow()
                             .voters()
                             .equals(List.of(SELF, OTHER)));
-            Await.until(
+            world.until(
                     "it is in the image",
                     () -> world.metadata.image().broker(OTHER).isPresent());
         }
@@ -233,12 +231,12 @@ final class AssignmentTest {
     void aMemberStaysUntilThePartitionsLeaderSaysThatItsVoteIsNotNeeded() {
         FakeGroup group = groupWithoutALeader();
         CompletableFuture<?> removing = removeOther();
-        Await.until("its replica shall go", () -> topic().replicas(0).equals(List.of(SELF)));
+        world.until("its replica shall go", () -> topic().replicas(0).equals(List.of(SELF)));
         try (MoveWatch _ = watchMoves()) {
             assertEquals(List.of(new TopicPartition("t", 0)), BrokerRemoval.countOn(world.metadata.image(), OTHER));
             assertFalse(removing.isDone());
             group.lead();
-            Await.result(removing);
+            world.result(removing);
             assertTrue(world.metadata.image().broker(OTHER).isEmpty());
             assertEquals(2, topic().replicationFactor(), "there shall be two again once there is another broker");
         }
@@ -249,12 +247,12 @@ final class AssignmentTest {
         FakeGroup group = groupWithoutALeader();
         assign(List.of(SELF)); // as when a move was given up before its group had let go of the other one
         CompletableFuture<?> removing = removeOther();
-        Await.until(
+        world.until(
                 "it is leaving",
                 () -> world.metadata.image().broker(OTHER).orElseThrow().draining());
         assertFalse(removing.isDone());
         group.lead();
-        Await.result(removing);
+        world.result(removing);
     }
 
     @Test
@@ -262,7 +260,7 @@ final class AssignmentTest {
         groupWithoutALeader();
         List<BrokerId> before = topic().replicas(0);
         CompletableFuture<?> removing = removeOther();
-        Await.until("it is told to be leaving", this::isOtherLeaving);
+        world.until("it is told to be leaving", this::isOtherLeaving);
         Await.result(world.send(new RemoveBroker(OTHER, true)));
         assertFalse(isOtherLeaving());
         assertEquals(before, topic().replicas(0));
@@ -279,12 +277,11 @@ final class AssignmentTest {
     @Test
     void aBrokerSaysThatItLeadsOnlyWhatItLeadsNow() {
         world.createTopic("t", 1);
-        Await.until("it is reported", () -> !world.metadata.image().leaders().isEmpty());
-        // The report can precede the end of the opening, and a broker is named while it opens the partition.
-        Await.until("the partition is open", world.hosted::areAllOpen);
+        assertEquals(Optional.of(SELF), toldLeader());
         world.consensus.leadWhenTold();
         world.restartPartitions();
-        Await.until("nobody leads", () -> toldLeader().isEmpty());
+        world.settle();
+        assertEquals(Optional.empty(), toldLeader());
     }
 
     private Optional<BrokerId> toldLeader() {

@@ -18,7 +18,6 @@ import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.Peers;
-import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +86,7 @@ final class MetadataHandlerTest {
         world.createTopic("known", 1);
         world.join(OTHER);
         world.consensus.group(LogId.CLUSTER).follow(Optional.of(OTHER));
-        Await.until("the lead is lost", () -> !world.metadata.isLeader());
+        world.settle();
         Metadata request = new Metadata(List.of("new-1", "new-2", "known", "new-3"), false, true);
         Metadata.Result result = handler().answer(request, RequestContext.LOCAL);
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Threading: safe for use by several threads.
  */
-public final class Worker implements AutoCloseable {
+public final class Worker implements Loop, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
 
     private static final long STEP_NANOS = 100_000_000;
@@ -48,8 +48,20 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Starts it, once; it works at once. */
+    @Override
     public void begin() {
         thread.start();
+    }
+
+    /** Works once, as if the interval had passed, and returns whether it had been woken. A closed worker does nothing. */
+    @Override
+    public boolean step() throws InterruptedException {
+        if (closed) {
+            return false;
+        }
+        boolean wasWoken = signal.drainPermits() > 0;
+        attempt();
+        return wasWoken;
     }
 
     /** The name of the worker's thread. */
@@ -66,6 +78,9 @@ public final class Worker implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        if (!thread.isAlive()) {
+            return;
+        }
         thread.interrupt();
         try {
             thread.join(Duration.ofSeconds(5));
@@ -77,8 +92,7 @@ public final class Worker implements AutoCloseable {
     private void work() {
         try {
             while (!closed) {
-                signal.drainPermits();
-                attempt();
+                step();
                 signal.tryAcquire(pauseNanos(interval, System.nanoTime()), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {

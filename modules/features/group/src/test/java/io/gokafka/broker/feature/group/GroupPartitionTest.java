@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
@@ -28,6 +28,7 @@ import io.gokafka.broker.coordinator.TopicView;
 import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.MemoryDisk;
+import io.gokafka.broker.fake.Stepper;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.state.FeatureLevel;
@@ -40,7 +41,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +53,7 @@ final class GroupPartitionTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final TransactionMarker COMMITTED = new TransactionMarker(5, (short) 1, true, 1, 1);
 
+    private final Stepper state = new Stepper();
     private final MemoryDisk disk = new MemoryDisk();
     private CoordinatorPartition<GroupCoordinator> partition = open();
     private FakeGroup log = join();
@@ -72,7 +73,8 @@ final class GroupPartitionTest {
                 new TopicPartition(TopicNames.CONSUMER_OFFSETS, 0),
                 LOG,
                 disk.open(),
-                LogConfig.DEFAULT);
+                LogConfig.DEFAULT,
+                state);
     }
 
     private FakeGroup join() {
@@ -82,14 +84,8 @@ final class GroupPartitionTest {
     }
 
     @BeforeEach
-    void awaitReady() {
-        Await.until(
-                "the coordinator is ready",
-                () -> partition
-                        .coordinator()
-                        .list()
-                        .handle((list, fault) -> fault == null)
-                        .join());
+    void becomeReady() {
+        state.settle();
     }
 
     @AfterEach
@@ -102,33 +98,29 @@ final class GroupPartitionTest {
         log.holdCommits();
         CompletableFuture<CommitOffsets.Result> commit = commit();
         long before = log.status().commitIndex();
-        Await.until(
-                "the offsets are in the log",
-                () -> partition.replica().log().bounds().lastIndex() > before);
+        state.settle();
+        assertTrue(partition.replica().log().bounds().lastIndex() > before, "the offsets are in the log");
         CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
-        // The marker reads the state twice. Each of these reads queues behind one of the marker's reads.
-        assertEquals(Map.of(), offsets());
+        state.settle();
         assertEquals(Map.of(), offsets());
         assertFalse(ended.isDone());
         log.commitsAtOnce();
         log.commit();
-        Await.result(commit);
-        Await.result(ended);
+        state.result(commit);
+        state.result(ended);
         assertEquals(Map.of(PARTITION, 7L), offsets());
     }
 
     @Test
     void theMarkerIsAnsweredOnceTheOffsetsAreReadable() {
-        Await.result(commit());
+        state.result(commit());
         log.holdCommits();
         CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
         assertEquals(Map.of(), offsets());
         assertFalse(ended.isDone());
         log.commitsAtOnce();
-        Await.until("the marker is answered", () -> {
-            log.commit();
-            return ended.isDone();
-        });
+        log.commit();
+        state.result(ended);
         assertEquals(Map.of(PARTITION, 7L), offsets());
     }
 
@@ -137,9 +129,8 @@ final class GroupPartitionTest {
     void aLeaderThatHasBeenReplacedTakesNoMarker() {
         log.becomeStale();
         CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
-        RequestException refused = assertInstanceOf(
-                RequestException.class,
-                assertThrows(CompletionException.class, ended::join).getCause());
+        state.settle();
+        RequestException refused = assertInstanceOf(RequestException.class, Await.failure(ended));
         assertEquals(ErrorCode.NOT_LEADER, refused.code());
     }
 
@@ -149,57 +140,28 @@ final class GroupPartitionTest {
         log.holdCommits();
         long before = log.status().commitIndex();
         var _ = commit();
-        Await.until(
-                "the offsets are in the log",
-                () -> partition.replica().log().bounds().lastIndex() > before);
+        state.settle();
+        assertTrue(partition.replica().log().bounds().lastIndex() > before, "the offsets are in the log");
         log.follow(Optional.empty());
         log.lead();
-        CompletableFuture<Void> ended;
-        try (Pause _ = new Pause()) {
-            ended = partition.endTransaction(COMMITTED);
-            log.commitsAtOnce();
-            log.commit();
-        }
+        state.settle();
+        CompletableFuture<Void> ended = partition.endTransaction(COMMITTED);
+        log.commitsAtOnce();
+        log.commit();
 
-        Await.result(ended);
+        state.result(ended);
         assertEquals(Map.of(PARTITION, 7L), offsets());
-    }
-
-    /** Holds the thread of the partition's state, so that what is asked meanwhile runs in the order of asking. */
-    private final class Pause implements AutoCloseable {
-        private final CompletableFuture<Boolean> over = new CompletableFuture<>();
-
-        Pause() {
-            Thread test = Thread.currentThread();
-            CompletableFuture<Boolean> holds;
-            do {
-                CompletableFuture<Boolean> attempt = new CompletableFuture<>();
-                holds = attempt;
-                var _ = partition.coordinator().waitingOffsets().thenRun(() -> {
-                    boolean isStateThread = !Thread.currentThread().equals(test);
-                    attempt.complete(isStateThread);
-                    if (isStateThread) {
-                        over.join();
-                    }
-                });
-            } while (!holds.join());
-        }
-
-        @Override
-        public void close() {
-            over.complete(true);
-        }
     }
 
     @Test
     void whatWaitsForATransactionIsThereAfterARestart() {
-        Await.result(commit());
+        state.result(commit());
         partition.close();
         partition = open();
         log = join();
-        awaitReady();
+        state.settle();
         assertEquals(Map.of(), offsets());
-        Await.result(partition.endTransaction(COMMITTED));
+        state.result(partition.endTransaction(COMMITTED));
         assertEquals(Map.of(PARTITION, 7L), offsets());
     }
 
@@ -216,7 +178,7 @@ final class GroupPartitionTest {
 
     private Map<TopicPartition, Long> offsets() {
         FetchOffsets request = new FetchOffsets("readers", Optional.empty());
-        return Await.result(partition.coordinator().fetch(request)).offsets().entrySet().stream()
+        return state.result(partition.coordinator().fetch(request)).offsets().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().offset()));
     }
 
