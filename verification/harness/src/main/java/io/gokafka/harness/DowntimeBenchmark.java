@@ -158,7 +158,7 @@ public final class DowntimeBenchmark {
                     Environment.ROOT.resolve("benchmarks/harness/target/kafka-broker"), folder, network, library);
         }
         String consensus = contender.equals("gokafka") ? "jgroups" : "jgroups-raft";
-        var environment = new Environment(Environment.ROOT, image.toAbsolutePath(), false, library, consensus);
+        var environment = new Environment(Environment.ROOT, image.toAbsolutePath(), false, library, consensus, false);
         return new GokafkaBrokers(new Cluster(environment.forDowntime(folder, _ -> true, SETUP), network));
     }
 

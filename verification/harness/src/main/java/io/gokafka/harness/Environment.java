@@ -22,8 +22,10 @@ import java.util.stream.Stream;
  * @param proxies whether the network is made of proxies
  * @param clock the library that puts clocks off; empty when it cannot be made
  * @param consensus the name of the brokers' consensus plugin
+ * @param launcherJvm whether the brokers keep the launcher's heap and compilers
  */
-record Environment(Path root, Path image, boolean proxies, Optional<Path> clock, String consensus) {
+record Environment(
+        Path root, Path image, boolean proxies, Optional<Path> clock, String consensus, boolean launcherJvm) {
     static final Path ROOT = Path.of(System.getProperty("gokafka.root", ".")).toAbsolutePath();
 
     /** Small segments, so that they are rolled; all is read every few seconds, so that damage does not go unnoticed. */
@@ -65,7 +67,13 @@ record Environment(Path root, Path image, boolean proxies, Optional<Path> clock,
             throw new IllegalArgumentException(
                     "--tls needs network namespaces: proxies tell brokers apart by what they send");
         }
-        return new Environment(ROOT, options.image.toAbsolutePath(), proxies, Clocks.library(ROOT), options.consensus);
+        return new Environment(
+                ROOT,
+                options.image.toAbsolutePath(),
+                proxies,
+                Clocks.library(ROOT),
+                options.consensus,
+                options.launcherJvm);
     }
 
     /** @throws IllegalArgumentException when this process cannot make network namespaces */
@@ -114,12 +122,16 @@ record Environment(Path root, Path image, boolean proxies, Optional<Path> clock,
         return new Layout(image, folder, plain.settings(), shortLived(setup), plain.storages());
     }
 
-    /** The variables of a broker that lives for about a minute: the second compiler would take more of a small machine than it gives back. */
+    /**
+     * The variables of a broker that lives for about a minute. The second compiler usually costs a small machine more than it gives back, but only
+     * its code uses the processor's AES instructions.
+     */
     private Map<String, String> shortLived(Setup setup) {
         String processors =
                 setup.processors() == Setup.OF_THE_MACHINE ? "" : " -XX:ActiveProcessorCount=" + setup.processors();
         Map<String, String> variables = new HashMap<>();
-        variables.put("GOKAFKA_JVM_OPTS", "-XX:-UsePerfData -XX:TieredStopAtLevel=1" + processors);
+        variables.put(
+                "GOKAFKA_JVM_OPTS", "-XX:-UsePerfData" + (launcherJvm ? "" : " -XX:TieredStopAtLevel=1") + processors);
         clock.ifPresent(library -> variables.putAll(Clocks.variables(library, "{clock}")));
         return variables;
     }
@@ -138,7 +150,9 @@ record Environment(Path root, Path image, boolean proxies, Optional<Path> clock,
                 "storage.rocksdb.max-wal=4MiB",
                 "storage.rocksdb.file-size=256KiB");
         Map<String, String> variables = shortLived(setup);
-        variables.put("GOKAFKA_HEAP", "256m");
+        if (!launcherJvm) {
+            variables.put("GOKAFKA_HEAP", "256m");
+        }
         return new Layout(
                 image,
                 folder,

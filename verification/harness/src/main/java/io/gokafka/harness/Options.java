@@ -115,6 +115,12 @@ final class Options {
             description = "the topics are tiered into a folder, which is away or damaged at times")
     boolean tiering;
 
+    @Parameter(
+            names = "--launcher-jvm",
+            description =
+                    "the brokers run with the launcher's heap and compilers, as in production; by default they get a small heap and only the first JIT compiler")
+    boolean launcherJvm;
+
     @Parameter(names = "--plain", description = "without TLS, whatever the seed")
     boolean plain;
 
@@ -162,6 +168,7 @@ final class Options {
         require(!isQueues() || gaps == 0, "--gaps goes with --workload clients only");
         require(!tls || (!isPipeline() && gaps == 0), "--tls goes with neither --workload pipeline nor --gaps");
         require(!tiering || (workload.equals("clients") && gaps == 0), "--tiering goes with --workload clients only");
+        require(!launcherJvm || !isYear(), "--workload year sizes the JVM itself, so leave out --launcher-jvm");
         require(months >= MonthlyFigures.MIN_MONTHS && months <= 120, "--months must be 3 to 120, not " + months);
         require(
                 !isYear()

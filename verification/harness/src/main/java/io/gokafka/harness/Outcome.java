@@ -38,12 +38,13 @@ record Outcome(
     public String line() {
         return String.format(
                 Locale.ROOT,
-                "seed %d: %s; %d faults; writable again after %.1f s, equal after %.1f s; %s%s",
+                "seed %d: %s; %d faults; writable again after %.1f s, equal after %.1f s; %d duplicates excused; %s%s",
                 seed,
                 holds() ? "held" : "BROKEN, see " + folder,
                 faults,
                 writableAgain.toMillis() / 1e3,
                 equalAgain.toMillis() / 1e3,
+                verdict.excusedDuplicates(),
                 verdict.statistics(),
                 skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped));
     }

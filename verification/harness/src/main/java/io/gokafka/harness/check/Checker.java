@@ -46,7 +46,7 @@ public final class Checker {
 
     /** Says of a run that broke off no more than how much was done: nothing is found, and nothing can be. */
     public static Verdict unjudged(List<Event> events) {
-        return new Verdict(List.of(), Map.of(), Statistics.of(Judged.of(events, List.of(), Map.of(), Set.of())));
+        return new Verdict(List.of(), Map.of(), 0, Statistics.of(Judged.of(events, List.of(), Map.of(), Set.of())));
     }
 
     /**
@@ -67,12 +67,14 @@ public final class Checker {
         Judged run = Judged.of(events, finalLogs, replicas, shortened);
         List<Violation> violations = new ArrayList<>();
         Map<String, Long> counts = new LinkedHashMap<>();
+        long excused = 0;
         for (Rule rule : RULES) {
             Findings findings = new Findings(rule.name());
             rule.check(run, findings);
             violations.addAll(findings.kept());
             counts.put(rule.name(), findings.count());
+            excused += findings.excused();
         }
-        return new Verdict(violations, counts, Statistics.of(run));
+        return new Verdict(violations, counts, excused, Statistics.of(run));
     }
 }

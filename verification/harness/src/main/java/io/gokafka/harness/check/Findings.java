@@ -2,10 +2,13 @@ package io.gokafka.harness.check;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.harness.history.Event;
+import io.gokafka.harness.history.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,7 @@ public final class Findings {
 
     private final String rule;
     private final List<Violation> kept = new ArrayList<>();
+    private final Set<Value> excused = new HashSet<>();
     private long count;
 
     Findings(String rule) {
@@ -33,6 +37,16 @@ public final class Findings {
                     .toList();
             kept.add(new Violation(rule, partition, offset, message, events));
         }
+    }
+
+    /** Notes a value that would be a violation, but falls under the rule's exception. */
+    void excuse(Value value) {
+        excused.add(value);
+    }
+
+    /** How many different values were excused. */
+    long excused() {
+        return excused.size();
     }
 
     /** All violations, kept or not. */

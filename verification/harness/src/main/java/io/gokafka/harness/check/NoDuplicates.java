@@ -24,7 +24,7 @@ final class NoDuplicates implements Rule {
 
     @Override
     public void check(Judged run, Findings findings) {
-        Renumberings renumberings = new Renumberings(run);
+        Renumberings renumberings = new Renumberings(run, findings);
         for (PartitionHistory partition : run.partitions()) {
             checkFinal(partition, run, renumberings, findings);
             for (Event event : partition.readings()) {
@@ -45,7 +45,7 @@ final class NoDuplicates implements Rule {
             Fate fate = unique(run, entry, partition);
             if (fate != null
                     && fate.kept() != entry.offset()
-                    && !renumberings.explain(fate, fate.kept(), entry.offset())) {
+                    && !renumberings.excuse(fate, fate.kept(), entry.offset())) {
                 String message =
                         fate.value() + " is in the final log twice, at " + fate.kept() + " and " + entry.offset();
                 findings.add(partition.partition(), entry.offset(), message, fate.sent(), fate.answer());
@@ -66,7 +66,7 @@ final class NoDuplicates implements Rule {
             return;
         }
         LongPredicate isElsewhere = offset ->
-                offset != Fate.NOWHERE && offset != read.offset() && !renumberings.explain(fate, offset, read.offset());
+                offset != Fate.NOWHERE && offset != read.offset() && !renumberings.excuse(fate, offset, read.offset());
         Read first = fate.read();
         if (first != null && isElsewhere.test(first.offset())) {
             String message = read.value() + " was read at " + first.offset() + " and at " + read.offset();

@@ -15,45 +15,50 @@ import java.util.TreeSet;
 /**
  * Finds the duplicates that no broker can recognise. When a record reaches its delivery timeout, a Kafka producer raises its epoch, and
  * sends its unanswered batches again under new sequence numbers (KAFKA-14397, librdkafka #4953). gokafka's own producer has no such excuse.
+ *
+ * <p>The excuse needs proof: a delivery timeout of that producer on that partition, and both copies in a replica's log with different epochs.
  */
 final class Renumberings {
-    private final Judged run;
+    private record Writer(String producer, TopicPartition partition) {}
 
-    /** When each Kafka producer gave up a record. */
-    private final Map<String, NavigableSet<Long>> givenUp = new HashMap<>();
+    private final Judged run;
+    private final Findings findings;
+
+    /** When each Kafka producer gave up a record of a partition. */
+    private final Map<Writer, NavigableSet<Long>> givenUp = new HashMap<>();
 
     /** The batches of a partition by their first offsets; filled when a duplicate needs them. */
     private final Map<TopicPartition, NavigableMap<Long, ReplicaLog.Entry>> batches = new HashMap<>();
 
-    Renumberings(Judged run) {
+    Renumberings(Judged run, Findings findings) {
         this.run = run;
+        this.findings = findings;
         for (Event event : run.events()) {
-            if (event instanceof Event.Failed failed && !failed.known() && isKafkas(failed.client())) {
-                givenUp.computeIfAbsent(failed.client(), _ -> new TreeSet<>()).add(failed.at());
+            if (event instanceof Event.Failed failed && failed.expired()) {
+                givenUp.computeIfAbsent(new Writer(failed.client(), failed.partition()), _ -> new TreeSet<>())
+                        .add(failed.at());
             }
         }
     }
 
-    private static boolean isKafkas(String producer) {
-        return producer.contains("kafka");
-    }
-
-    /** Whether the producer gave up a record while this value had no answer, and the two copies have different producer epochs. */
-    boolean explain(Fate fate, long offset, long otherOffset) {
+    /** Whether the producer gave up a record while this value had no answer, and the two copies have different producer epochs. Counts the value if so. */
+    boolean excuse(Fate fate, long offset, long otherOffset) {
         if (fate.sent().mode() != Event.Mode.IDEMPOTENT || !wasUnansweredAtATimeout(fate)) {
             return false;
         }
         TopicPartition partition = fate.sent().partition();
         Optional<Short> epoch = epochAt(partition, offset);
         Optional<Short> otherEpoch = epochAt(partition, otherOffset);
-        if (epoch.isEmpty() || otherEpoch.isEmpty()) {
-            return run.shortened(partition); // retention has deleted the proof
+        if (epoch.isEmpty() || otherEpoch.isEmpty() || epoch.equals(otherEpoch)) {
+            return false;
         }
-        return !epoch.equals(otherEpoch);
+        findings.excuse(fate.value());
+        return true;
     }
 
     private boolean wasUnansweredAtATimeout(Fate fate) {
-        NavigableSet<Long> times = givenUp.get(fate.sent().client());
+        NavigableSet<Long> times =
+                givenUp.get(new Writer(fate.sent().client(), fate.sent().partition()));
         Long timeout = times == null ? null : times.higher(fate.sent().at());
         Event answer = fate.answer();
         return timeout != null && (answer == null || timeout < answer.at());

@@ -61,6 +61,7 @@ public final class Report {
         StringBuilder text = new StringBuilder();
         text.append(verdict.holds() ? "Every promise was kept.\n" : "PROMISES WERE BROKEN.\n");
         text.append(verdict.statistics()).append('\n');
+        text.append("Duplicates excused after a delivery timeout: " + verdict.excusedDuplicates() + "\n");
         for (Rule rule : Checker.rules()) {
             long count = verdict.counts().getOrDefault(rule.name(), 0L);
             String result = count == 0 ? "holds" : count + " violations";

@@ -43,9 +43,22 @@ public sealed interface Event {
      * The producer was told that a value could not be sent.
      *
      * @param known whether it is certain that it was not written; else the outcome is unknown
+     * @param expired whether the value had reached the delivery timeout of a Kafka producer
      */
-    record Failed(long at, String client, TopicPartition partition, Value value, boolean known, String reason)
-            implements Event {}
+    record Failed(
+            long at,
+            String client,
+            TopicPartition partition,
+            Value value,
+            boolean known,
+            boolean expired,
+            String reason)
+            implements Event {
+        /** A failure other than a delivery timeout. */
+        public Failed(long at, String client, TopicPartition partition, Value value, boolean known, String reason) {
+            this(at, client, partition, value, known, false, reason);
+        }
+    }
 
     /**
      * A reader begins at an offset: what it reads next is the first record there or after it. A reader that is moved, or a

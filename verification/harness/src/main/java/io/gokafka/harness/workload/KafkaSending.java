@@ -9,6 +9,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Kafka's producer. */
@@ -16,7 +17,7 @@ final class KafkaSending implements Sending {
     private static final Duration CLOSE_GRACE = Duration.ofSeconds(10);
 
     private final KafkaProducer<byte[], byte[]> producer;
-    private final Duration closing;
+    private final Duration delivery;
 
     KafkaSending(String bootstrap, String name, Mode mode, ClientTimes times) {
         Map<String, Object> config = KafkaConfigs.client(bootstrap, name, times);
@@ -30,7 +31,7 @@ final class KafkaSending implements Sending {
         if (mode == Mode.ALL) {
             config.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
         }
-        closing = times.delivery().plus(CLOSE_GRACE);
+        delivery = times.delivery();
         producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -59,9 +60,15 @@ final class KafkaSending implements Sending {
         }
     }
 
+    /** An expired batch fails with a timeout, or with the retriable error of its last attempt. The producer's clock has whole milliseconds. */
+    @Override
+    public boolean isKafkaDeliveryTimeout(Throwable failure, Duration age) {
+        return failure instanceof RetriableException && age.plusMillis(1).compareTo(delivery) >= 0;
+    }
+
     @Override
     public void close() {
-        producer.close(closing);
+        producer.close(delivery.plus(CLOSE_GRACE));
     }
 
     @Override

@@ -189,8 +189,10 @@ final class LibrdkafkaClient {
             }
             case "failed" -> {
                 Value value = new Value(number, Long.parseLong(words[1]));
-                run.history().add(new Event.Failed(now(), name, settle(value), value, false, words[2]));
-                note(words[2].split(" ", 2)[0], line);
+                String error = words[2].split(" ", 2)[0];
+                boolean expired = error.equals("_MSG_TIMED_OUT");
+                run.history().add(new Event.Failed(now(), name, settle(value), value, false, expired, words[2]));
+                note(error, line);
             }
             case "epoch" -> noteEpoch("producer id " + words[1] + ", epoch " + words[2]);
             case "fatal" -> {

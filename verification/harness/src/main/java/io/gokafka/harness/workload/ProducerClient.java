@@ -86,7 +86,8 @@ final class ProducerClient implements AutoCloseable {
         History history = run.history();
         Value value = new Value(number, sent++);
         long sequence = sequences.merge(partition, 1L, Long::sum) - 1;
-        history.add(new Event.Sent(history.now(), name, partition, value, sequence, mode));
+        long sentAt = history.now();
+        history.add(new Event.Sent(sentAt, name, partition, value, sequence, mode));
         unsettled.incrementAndGet();
         sending.send(partition, Payload.of(value, padding), new Sending.Receipt() {
             @Override
@@ -100,7 +101,9 @@ final class ProducerClient implements AutoCloseable {
             @Override
             public void failed(Throwable why) {
                 boolean known = sending.isRefusal(why);
-                history.add(new Event.Failed(history.now(), name, partition, value, known, Errors.reason(why)));
+                long now = history.now();
+                boolean expired = sending.isKafkaDeliveryTimeout(why, Duration.ofNanos(now - sentAt));
+                history.add(new Event.Failed(now, name, partition, value, known, expired, Errors.reason(why)));
                 note(partition, why);
                 listener.settled(false);
                 unsettled.decrementAndGet();

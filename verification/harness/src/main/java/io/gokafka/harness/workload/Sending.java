@@ -1,6 +1,7 @@
 package io.gokafka.harness.workload;
 
 import io.gokafka.api.TopicPartition;
+import java.time.Duration;
 
 /** A producer of either protocol. For one thread, but for what receipts are told. */
 interface Sending extends AutoCloseable {
@@ -19,6 +20,11 @@ interface Sending extends AutoCloseable {
     /** Whether a failure that a receipt was told leaves no doubt that the record is nowhere, and will not be. */
     default boolean isRefusal(Throwable why) {
         return Errors.isNeverSent(why);
+    }
+
+    /** Whether a record failed because Kafka's producer gave it up at its delivery timeout. The age counts from the send. */
+    default boolean isKafkaDeliveryTimeout(Throwable failure, Duration age) {
+        return false;
     }
 
     /** Ends in good order: all receipts are told something first, at the latest after the delivery timeout and some seconds. */

@@ -4,7 +4,10 @@ import static io.gokafka.harness.check.Story.value;
 import static io.gokafka.harness.history.Event.Mode.ALL;
 import static io.gokafka.harness.history.Event.Mode.IDEMPOTENT;
 import static io.gokafka.harness.history.Event.Mode.ONCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.harness.history.Event;
 import io.gokafka.harness.history.ReplicaLog;
 import io.gokafka.harness.history.Value;
@@ -78,43 +81,59 @@ class NoDuplicatesTest {
 
     @Test
     void kafkasProducerMayRepeatInANewEpochWhatHadNoAnswerAtADeliveryTimeout() {
-        repeated("producer-kafka-1", 3, 1).holds();
-        repeated("librdkafka-1", 3, 1).holds();
+        Story story = withEpochs(repeated(3, Story.T0, true), 1);
+        story.holds();
+        assertEquals(1, story.run().judge().excusedDuplicates());
+        assertTrue(story.run().report().contains("Duplicates excused after a delivery timeout: 1\n"));
     }
 
     @Test
     void secondCopyInTheSameEpochIsFoundAfterADeliveryTimeout() {
-        repeated("producer-kafka-1", 3, 0).breaksOnly(RULE);
+        withEpochs(repeated(3, Story.T0, true), 0).breaksOnly(RULE);
     }
 
     @Test
     void secondCopyInANewEpochIsFoundWithoutADeliveryTimeoutAtThatTime() {
-        repeated("producer-kafka-1", 1, 1).breaksOnly(RULE);
-        repeated("producer-kafka-1", 5, 1).breaksOnly(RULE);
+        withEpochs(repeated(1, Story.T0, true), 1).breaksOnly(RULE);
+        withEpochs(repeated(5, Story.T0, true), 1).breaksOnly(RULE);
     }
 
     @Test
-    void secondCopyOfOurOwnProducerIsFoundAfterADeliveryTimeout() {
-        repeated("producer-grpc-1", 3, 1).breaksOnly(RULE);
+    void secondCopyIsFoundAfterAnotherFailureWithAnUnknownOutcome() {
+        withEpochs(repeated(3, Story.T0, false), 1).breaksOnly(RULE);
     }
 
-    /** A value is sent at time 2 and acknowledged at time 4. The producer gives up an earlier value at {@code timeoutAt}. */
-    private static Story repeated(String producer, long timeoutAt, int secondEpoch) {
+    @Test
+    void secondCopyIsFoundAfterADeliveryTimeoutOnAnotherPartition() {
+        withEpochs(repeated(3, Story.T1, true), 1).breaks(RULE);
+    }
+
+    @Test
+    void secondCopyIsFoundWhenNoLogShowsItsEpoch() {
+        repeated(3, Story.T0, true).hasRetention().breaksOnly(RULE);
+    }
+
+    /** A value is sent at time 2, acknowledged at time 4, and stored twice. An earlier value of the producer fails at {@code failedAt}. */
+    private static Story repeated(long failedAt, TopicPartition failedOn, boolean expired) {
+        String producer = "producer-kafka-1";
         Value givenUp = value(IDEMPOTENT, 0);
         Value twice = value(IDEMPOTENT, 1);
         return new Story()
-                .add(new Event.Sent(0, producer, Story.T0, givenUp, 0, IDEMPOTENT))
+                .add(new Event.Sent(0, producer, failedOn, givenUp, 0, IDEMPOTENT))
                 .add(new Event.Sent(2, producer, Story.T0, twice, 1, IDEMPOTENT))
-                .add(new Event.Failed(timeoutAt, producer, Story.T0, givenUp, false, "timeout"))
+                .add(new Event.Failed(failedAt, producer, failedOn, givenUp, false, expired, "no answer"))
                 .add(new Event.Acknowledged(4, producer, Story.T0, twice, 1))
                 .reads("r", 0, twice)
                 .reads("r", 1, twice)
-                .ends(0, twice, twice)
-                .replica(
-                        "node1",
-                        3,
-                        new ReplicaLog.Entry(1, 0, 1, 1, 7, 100, false, (short) 0),
-                        new ReplicaLog.Entry(2, 1, 2, 1, 8, 100, false, (short) secondEpoch));
+                .ends(0, twice, twice);
+    }
+
+    private static Story withEpochs(Story story, int secondEpoch) {
+        return story.replica(
+                "node1",
+                3,
+                new ReplicaLog.Entry(1, 0, 1, 1, 7, 100, false, (short) 0),
+                new ReplicaLog.Entry(2, 1, 2, 1, 8, 100, false, (short) secondEpoch));
     }
 
     @Test
