@@ -1,9 +1,15 @@
 #!/bin/sh
-# Builds the images of released versions from the history, for the tests of upgrades: released.sh COMMIT...
+# Builds the images of released versions from the history, for the tests of upgrades: released.sh [all | COMMIT...]
+# Without an argument it builds the latest release.
 # Each image goes to distribution/target/released/COMMIT. An image that is there is not built again.
 # The images get no AOT caches: recording takes longer than the tests' few starts would gain.
 set -eu
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
+releases=$(sed -n 's/^ *FORMAT_[0-9]*("\([0-9a-f]*\)".*/\1/p' "$root/distribution/src/test/java/io/gokafka/distribution/kafka/Release.java")
+case ${1-} in
+  "") set -- "$(echo "$releases" | tail -n 1)" ;;
+  all) set -- $releases ;;
+esac
 for commit in "$@"; do
   image=$root/distribution/target/released/$commit
   [ ! -x "$image/bin/gokafka" ] || continue
@@ -11,7 +17,7 @@ for commit in "$@"; do
   echo "building the image of $commit"
   source=$image.source
   rm -rf "$source"
-  trap 'rm -rf "$source"' EXIT # tests wait while this folder exists
+  trap 'rm -rf "$source"' EXIT
   trap 'exit 130' HUP INT TERM
   mkdir -p "$source"
   git -C "$root" archive "$commit" | tar -C "$source" -xf -

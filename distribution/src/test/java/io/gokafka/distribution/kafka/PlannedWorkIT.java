@@ -33,12 +33,6 @@ class PlannedWorkIT {
     private static final Path SARAMA = Path.of("target/sarama-sender");
     private static final String LIBRDKAFKA = "src/test/resources/io/gokafka/distribution/kafka/librdkafka-sender.py";
 
-    /**
-     * A broker of the release dc457a60 names no leader during a handover, and stops before clients know the new leaders. Go's clients give up then.
-     * No later version can mend what the old broker does. Java's client and librdkafka must not fail in the upgrade either.
-     */
-    private static final String FAILED_BY_OLD_BROKERS = "(start|upgrade)/(sarama|kafka-go)/.*";
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
@@ -54,7 +48,6 @@ class PlannedWorkIT {
                 cluster.add().use(Release.LATEST.image());
             }
             cluster.startAll();
-            cluster.runCommandsInProcess();
             Kafka kafka = Kafka.of(cluster);
             String topic = kafka.topic(PARTITIONS);
             startClients(sends, kafka, topic);
@@ -64,13 +57,10 @@ class PlannedWorkIT {
             sends.finish();
             Set<String> lost = new HashSet<>(sends.acknowledged());
             Bank.readCommitted(kafka, topic).forEach(record -> lost.remove(record.value()));
-            List<String> failed = sends.failures().stream()
-                    .filter(each -> !each.matches(FAILED_BY_OLD_BROKERS))
-                    .toList();
             assertAll(
                     "the logs are in " + folder,
                     () -> assertEquals(Set.of(), lost, "lost records"),
-                    () -> assertEquals(List.of(), failed, "failed sends"));
+                    () -> assertEquals(List.of(), List.copyOf(sends.failures()), "failed sends"));
         }
     }
 

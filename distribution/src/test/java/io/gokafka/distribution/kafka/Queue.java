@@ -34,14 +34,23 @@ final class Queue implements AutoCloseable {
 
     /** Creates the topic. The group starts at the earliest offset, and has further settings as name, value, name, value. */
     Queue(Kafka kafka, String name, int partitions, String... settings) {
-        this.kafka = kafka;
-        this.admin = kafka.admin();
-        this.name = name;
+        this(kafka, name);
         createTopic(name, partitions, Map.of());
         set("share.auto.offset.reset", "earliest");
         for (int i = 0; i < settings.length; i += 2) {
             set(settings[i], settings[i + 1]);
         }
+    }
+
+    private Queue(Kafka kafka, String name) {
+        this.kafka = kafka;
+        this.admin = kafka.admin();
+        this.name = name;
+    }
+
+    /** A queue that was created earlier. */
+    static Queue existing(Kafka kafka, String name) {
+        return new Queue(kafka, name);
     }
 
     void createTopic(String topic, int partitions, Map<String, String> configs) {

@@ -9,7 +9,6 @@ import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.Await;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,9 +42,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>Format 3, feature level 11: also a link, a schema, and a share group with a dead-letter record.
  *   <li>Format 4, feature level 15: also settings of brokers, a schema with metadata, a backup, and a tiered topic.
  *   <li>Format 5, feature level 17: also the identity of the object store, a schedule topic, and a protected topic.
+ *   <li>Format 6, feature level 18: also a prefix with limits, a group's ACL, an ordered queue, and a link on JGroups-raft.
  * </ul>
  */
 @Tag("ci")
+@Execution(ExecutionMode.CONCURRENT)
 class ReleasedDataIT {
     private static final Path STORED = Path.of("src/test/resources/released/data");
 
@@ -62,15 +65,9 @@ class ReleasedDataIT {
         Image.built().secureInit(keys);
     }
 
-    /** The latest format with each plugin, the last format with a database of whole logs, and the first format. */
+    /** The latest format with each plugin, and the first format. */
     @ParameterizedTest
-    @CsvSource({
-        "FORMAT_5, file, jgroups",
-        "FORMAT_5, rocksdb, jgroups",
-        "FORMAT_5, file, jgroups-raft",
-        "FORMAT_3, rocksdb, jgroups",
-        "FORMAT_1, file, jgroups"
-    })
+    @CsvSource({"FORMAT_6, rocksdb, jgroups", "FORMAT_6, file, jgroups-raft", "FORMAT_1, file, jgroups"})
     void allStateIsThereAndWorkGoesOn(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);
     }
@@ -82,10 +79,15 @@ class ReleasedDataIT {
         "FORMAT_2, file, jgroups",
         "FORMAT_2, rocksdb, jgroups",
         "FORMAT_3, file, jgroups",
+        "FORMAT_3, rocksdb, jgroups",
         "FORMAT_3, file, jgroups-raft",
         "FORMAT_4, file, jgroups",
         "FORMAT_4, rocksdb, jgroups",
-        "FORMAT_4, file, jgroups-raft"
+        "FORMAT_4, file, jgroups-raft",
+        "FORMAT_5, file, jgroups",
+        "FORMAT_5, rocksdb, jgroups",
+        "FORMAT_5, file, jgroups-raft",
+        "FORMAT_6, file, jgroups"
     })
     void theSameWithTheOtherDirectories(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);
@@ -99,7 +101,6 @@ class ReleasedDataIT {
             }
         }
         try (Brokers brokers = new Brokers(folder, release, storage, consensus)) {
-            brokers.cluster.runCommandsInProcess();
             brokers.open(archive);
             brokers.awaitNewestLevel();
             brokers.samples().getLast().check();
@@ -188,15 +189,16 @@ class ReleasedDataIT {
         private final TestCluster cluster;
         private final Optional<TestCluster> source;
 
-        Brokers(Path root, Release release, String storage, String consensus) throws IOException {
+        Brokers(Path root, Release release, String storage, String consensus) throws Exception {
             this.root = root;
             this.release = release;
             List<String> settings = new ArrayList<>(List.of("storage=" + storage));
             this.consensus = consensus;
             settings.addAll(SampleBackup.settings(release.level, root));
+            settings.addAll(SampleTeam.settings(release.level, root));
             cluster =
                     new TestCluster(Files.createDirectories(root.resolve("cluster")), settings.toArray(String[]::new));
-            source = release.level >= SampleData.LINKS && consensus.equals("jgroups")
+            source = release.level >= SampleData.LINKS && release.keepsOffsets(consensus)
                     ? Optional.of(
                             new TestCluster(Files.createDirectories(root.resolve("source")), "storage=" + storage))
                     : Optional.empty();

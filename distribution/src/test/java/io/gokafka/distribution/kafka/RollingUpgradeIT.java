@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * while a producer writes. The cluster has both storages, so the rollback fails when any plugin has written what the released version cannot read.
  * At the end, the broker with RocksDB is converted to the shared log, if the release had none.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class RollingUpgradeIT {
     private static final String[] HOLD = {"--set", "hold-feature-level=true"};
 
@@ -42,6 +45,8 @@ class RollingUpgradeIT {
     @ParameterizedTest
     @Tag("long")
     @CsvSource({
+        "FORMAT_6, jgroups-raft",
+        "FORMAT_5, jgroups",
         "FORMAT_5, jgroups-raft",
         "FORMAT_4, jgroups",
         "FORMAT_4, jgroups-raft",
@@ -58,6 +63,7 @@ class RollingUpgradeIT {
         Image released = release.image();
         boolean hasSharedLog = release.level >= FeatureLevel.STANDBY.number();
         List<String> settings = new ArrayList<>(SampleBackup.settings(release.level, folder));
+        settings.addAll(SampleTeam.settings(release.level, folder));
         settings.add("consensus=" + consensus);
         try (TestCluster cluster = new TestCluster(folder, settings.toArray(String[]::new));
                 TestCluster other = new TestCluster(Files.createDirectory(folder.resolve("source")))) {
@@ -72,7 +78,7 @@ class RollingUpgradeIT {
             other.add();
             other.startAll();
             Await.until("the level is raised", Kafka.PATIENCE, () -> Release.levelOf(cluster) == release.level);
-            Optional<TestCluster> source = Optional.of(other).filter(_ -> consensus.equals("jgroups"));
+            Optional<TestCluster> source = Optional.of(other).filter(_ -> release.keepsOffsets(consensus));
             SampleData before = new SampleData(cluster, "before", release.level, source);
             SampleData held = new SampleData(cluster, "held", release.level, source);
             before.write();

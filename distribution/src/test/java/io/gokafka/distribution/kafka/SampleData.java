@@ -19,6 +19,7 @@ import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,7 @@ import org.apache.kafka.common.TopicPartition;
  * A little of each kind of state that a feature level has. One version writes the state, and another version checks the state. The stored data
  * directories were written by this class, so what the class writes for a released level must not change.
  *
- * @param cluster must allow logins from level {@link #USERS} on, and have {@link SampleBackup#settings}
+ * @param cluster must allow logins from level {@link #USERS} on, and have {@link SampleBackup#settings} and {@link SampleTeam#settings}
  * @param name begins the names of all topics, groups, users and subjects
  * @param source the cluster that a link copies from; empty when the consensus cannot keep offsets, and so has no links and no restores
  */
@@ -93,7 +94,12 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         byLevel.put(SampleTiering.LEVEL, new SampleTiering(cluster, name + "-tiered"));
         byLevel.put(SampleSchedule.LEVEL, new SampleSchedule(cluster, name + "-mails"));
         source.ifPresent(from -> byLevel.put(LINKS, new Copy(from)));
-        return List.copyOf(byLevel.headMap(level + 1).values());
+        List<SamplePart> parts = new ArrayList<>(byLevel.headMap(level + 1).values());
+        if (level >= SampleTeam.LEVEL) {
+            parts.add(new SampleTeam(cluster, name + "-team"));
+            parts.add(new SampleOrderedQueue(cluster, name + "-ordered"));
+        }
+        return parts;
     }
 
     private Kafka kafka() {
