@@ -108,6 +108,7 @@ class BadInputIT {
     }
 
     @Test
+    @Tag("long")
     void strangersOnEveryPortAreShownTheDoorAndNothingElseHappens() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory)) {
             String at = cluster.node(0).grpc();

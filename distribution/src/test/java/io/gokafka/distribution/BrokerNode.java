@@ -22,7 +22,7 @@ public final class BrokerNode extends BrokerProcess {
     /** {@code -Dgokafka.consensus=NAME} gives another consensus to each new broker whose test names none. */
     private static final @Nullable String CONSENSUS = System.getProperty("gokafka.consensus");
 
-    /** These brokers live too shortly for the optimising compiler to pay. The smoke test and the attack run with it. */
+    /** These brokers live too shortly for the optimising compiler to pay. The smoke test and {@code attack --launcher-jvm} run with it. */
     public static final Map<String, String> ENVIRONMENT =
             Map.of("GOKAFKA_HEAP", "256m", "GOKAFKA_JVM_OPTS", "-XX:TieredStopAtLevel=1");
 

@@ -170,6 +170,7 @@ class DiskFullIT {
 
     /** A disk that is full at once, before anybody has looked: writes fail, and so do replicas. */
     @Test
+    @Tag("long")
     void replicasThatAFullDiskStoppedComeBackByThemselvesWithAllTheyHad() throws Exception {
         try (TestCluster cluster = start("storage=file", "segment-bytes=1MiB");
                 GokafkaClient client = cluster.connect()) {

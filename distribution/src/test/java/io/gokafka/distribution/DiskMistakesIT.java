@@ -79,7 +79,7 @@ class DiskMistakesIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("long")
     void oldDiskRejoinsOnceNoPartitionNeedsItsSuccessor() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory);
                 GokafkaClient client = cluster.connect()) {

@@ -19,16 +19,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A quiet broker erases a deleted topic from its shared log, and its metrics show the copying. */
 @Tag("ci")
+@Execution(ExecutionMode.CONCURRENT)
 class ErasureIT {
     private static final String SECRET = "personal data";
 
     @Test
     void aSmallDeletedTopicLeavesTheDisk(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster =
-                        TestCluster.ofThree(directory, "storage=rocksdb", "storage.rocksdb.erase-within=10s");
+        try (TestCluster cluster = TestCluster.ofThree(
+                        directory, Timing.RELAXED, "storage=rocksdb", "storage.rocksdb.erase-within=10s");
                 GokafkaClient client = cluster.connect()) {
             client.topics().create("kept", 1, 3, Map.of());
             client.topics().create("deleted", 1, 3, Map.of());

@@ -10,7 +10,7 @@ import io.gokafka.client.Producer;
 import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.ReadFrom;
-import java.nio.file.Path;
+import io.gokafka.distribution.kafka.FailureCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +18,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Readers that take any replica: they see new records, and go on reading when only one follower is left. */
 @Tag("ci")
+@ExtendWith(FailureCluster.class)
 class FollowerReadIT {
     private static final TopicPartition PARTITION = new TopicPartition("copies", 0);
     private static final ConsumerConfig CONFIG = ConsumerConfig.defaults()
@@ -29,13 +30,9 @@ class FollowerReadIT {
             .withMaxPollRecords(10)
             .withFetchBytes(2048, 1024);
 
-    @TempDir
-    Path directory;
-
     @Test
-    void aFollowerServesWhatIsCommittedThoughNobodyLeads() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory);
-                GokafkaClient client = cluster.connect();
+    void aFollowerServesWhatIsCommittedThoughNobodyLeads(TestCluster cluster) throws Exception {
+        try (GokafkaClient client = cluster.connect();
                 Consumer consumer = client.consumer(CONFIG)) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             produce(client, 0, 1000);

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,10 +34,25 @@ class LeaderKillIT {
     @TempDir
     Path directory;
 
+    @Test
+    void everyAcknowledgedRecordIsThereOnceAndInOrder() throws Exception {
+        killLeaders("storage=rocksdb");
+    }
+
+    @Test
+    void theSameWithTheOtherStorageAndConsensus() throws Exception {
+        killLeaders("storage=file", "consensus=jgroups-raft");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"storage=file", "consensus=jgroups-raft", "storage=rocksdb"})
-    void everyAcknowledgedRecordIsThereOnceAndInOrder(String plugin) throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory, plugin);
+    @ValueSource(strings = {"storage=file", "consensus=jgroups-raft"})
+    @Tag("long")
+    void theSameWithOnePluginChanged(String plugin) throws Exception {
+        killLeaders(plugin);
+    }
+
+    private void killLeaders(String... plugins) throws Exception {
+        try (TestCluster cluster = TestCluster.ofThree(directory, plugins);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             AtomicLong acknowledged = new AtomicLong();

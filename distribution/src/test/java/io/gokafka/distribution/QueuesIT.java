@@ -9,6 +9,7 @@ import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.ProducerRecord;
 import io.gokafka.client.QueueConfig;
 import io.gokafka.client.QueueConsumer;
+import io.gokafka.distribution.kafka.FailureCluster;
 import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -27,10 +28,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guide "Work queues" with its example, and workers of the Java client while a leader dies. */
 @Tag("ci")
+@ExtendWith(FailureCluster.class)
 class QueuesIT {
     private static final Path CLONE = Path.of("..").toAbsolutePath().normalize();
     private static final Path EXAMPLE =
@@ -49,7 +52,7 @@ class QueuesIT {
     void theGuideWorksAsItIsWritten() throws Exception {
         String guide = Files.readString(CLONE.resolve("docs/guides/queues.md"));
         List<String> outputs = new ArrayList<>();
-        try (TestCluster cluster = TestCluster.ofThree(directory)) {
+        try (TestCluster cluster = TestCluster.ofThree(directory, Timing.RELAXED)) {
             run(cluster, "gokafka queues create other --attempts 3 --pause 10m");
             assertEquals(
                     "queue other exists on topic other: 4 attempts, pauses from 10m up to 10m, dead letters in dlq.other\n",
@@ -113,12 +116,11 @@ class QueuesIT {
     }
 
     @Test
-    void workersFollowANewLeaderAndGetNoRecordAfterItsConfirmedAccept() throws Exception {
+    void workersFollowANewLeaderAndGetNoRecordAfterItsConfirmedAccept(TestCluster cluster) throws Exception {
         Set<String> processed = ConcurrentHashMap.newKeySet();
         Set<String> confirmed = ConcurrentHashMap.newKeySet();
         Queue<String> repeated = new ConcurrentLinkedQueue<>();
-        try (TestCluster cluster = TestCluster.ofThree(directory);
-                GokafkaClient client = cluster.connect()) {
+        try (GokafkaClient client = cluster.connect()) {
             client.topics().create("jobs", 3, 3, Map.of());
             run(cluster, "gokafka groups reset workers --topic jobs --to beginning --create --share");
             for (int i = 0; i < 4; i++) {

@@ -9,6 +9,7 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.Await;
 import java.io.InputStream;
 import java.net.URI;
@@ -59,6 +60,7 @@ class RecoverIT {
 
     /** It was taken for lost, and takes part again by itself. */
     @Test
+    @Tag("long")
     void aReplicaThatComesBackIsMadeTheSame() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory);
                 GokafkaClient client = cluster.connect()) {
@@ -122,7 +124,9 @@ class RecoverIT {
             BrokerNode survivor = cluster.leader(PARTITION.topic(), 0);
             cluster.nodes().forEach(BrokerNode::kill);
 
-            cluster.run("storage", "recover", survivor.data().toString(), "--accept-loss");
+            Image.Result recovery =
+                    Image.built().run("storage", "recover", survivor.data().toString(), "--accept-loss");
+            assertEquals(0, recovery.exit(), recovery::toString);
             survivor.start();
             cluster.awaitReady(survivor);
             BrokerNode added = cluster.add();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that has lost all is taken out, and comes back as a new one under its old name. */
-@Tag("ci")
+@Tag("long")
 class RejoinIT {
     @TempDir
     Path directory;

@@ -66,6 +66,7 @@ class RepairIT {
 
     /** With the settings that brokers have by themselves: all is in one segment. */
     @Test
+    @Tag("long")
     void damageInTheActiveSegmentOfABrokerThatWasStoppedIsRepaired() throws Exception {
         try (TestCluster cluster = TestCluster.ofThree(directory, "storage=file", QUICK_RETURN);
                 GokafkaClient client = cluster.connect()) {

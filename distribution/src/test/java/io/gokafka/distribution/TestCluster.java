@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Brokers of the image on this machine, on free ports, with data in a folder of the test's. */
@@ -33,18 +34,29 @@ public final class TestCluster implements AutoCloseable {
 
     private final List<BrokerNode> nodes = new ArrayList<>();
     private final Path directory;
+    private final Timing timing;
     private final List<String> settings;
     private Optional<Path> login = Optional.empty();
-    private boolean runsCommandsInProcess;
 
+    /** A cluster with production timers, which has no brokers yet. */
     public TestCluster(Path directory, String... settings) {
+        this(directory, Timing.PRODUCTION, settings);
+    }
+
+    public TestCluster(Path directory, Timing timing, String... settings) {
         this.directory = directory;
-        this.settings = List.of(settings);
+        this.timing = timing;
+        this.settings =
+                Stream.concat(timing.settings().stream(), Stream.of(settings)).toList();
     }
 
     /** Three brokers that are ready, each of them a voter on the metadata. */
     public static TestCluster ofThree(Path directory, String... settings) throws IOException {
-        TestCluster cluster = new TestCluster(directory, settings);
+        return ofThree(directory, Timing.PRODUCTION, settings);
+    }
+
+    public static TestCluster ofThree(Path directory, Timing timing, String... settings) throws IOException {
+        TestCluster cluster = new TestCluster(directory, timing, settings);
         for (int i = 0; i < 3; i++) {
             cluster.add();
         }
@@ -100,8 +112,12 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public GokafkaClient connect() {
+        return GokafkaClient.connect(clientConfig());
+    }
+
+    private ClientConfig clientConfig() {
         ClientConfig plain = ClientConfig.of(bootstrap());
-        return GokafkaClient.connect(login.map(plain::withSecurityOf).orElse(plain));
+        return login.map(plain::withSecurityOf).orElse(plain);
     }
 
     /** Makes {@link #connect} log in with a client's properties. */
@@ -136,24 +152,21 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Makes {@link #attempt} and {@link #run} start no JVM, which saves about two seconds of CPU time for each command. A command then follows the
-     * previous command at once, and may reach a broker that has not heard of the previous change.
+     * Runs a client command against this cluster, with the login of {@link #connect}. It runs in the test's JVM, which saves a JVM's start. Use
+     * {@link Image#run} to test the launcher, the image's modules, the working directory, or an offline command.
      */
-    public void runCommandsInProcess() {
-        runsCommandsInProcess = true;
-    }
-
-    /** Runs a command of the built image against this cluster, with the login of {@link #connect}. */
-    public Image.Result attempt(String... args) throws IOException, InterruptedException {
+    public Image.Result attempt(String... args) {
+        List<BrokerNode> running = nodes.stream().filter(BrokerNode::isRunning).toList();
+        if (running.size() > 1) {
+            MetadataBarrier.await(running, clientConfig(), timing.catchUp);
+        }
         Map<String, String> environment = new HashMap<>(Map.of("GOKAFKA_BOOTSTRAP_SERVER", bootstrap()));
         login.ifPresent(file -> environment.put("GOKAFKA_COMMAND_CONFIG", file.toString()));
-        return runsCommandsInProcess
-                ? InProcessCommand.run(environment, args)
-                : Image.built().run(Path.of("").toAbsolutePath(), environment, args);
+        return InProcessCommand.run(environment, args);
     }
 
     /** The output of a command that must succeed. */
-    public String run(String... args) throws IOException, InterruptedException {
+    public String run(String... args) {
         Image.Result result = attempt(args);
         assertEquals(0, result.exit(), () -> String.join(" ", args) + ": " + result);
         return result.out();

@@ -17,13 +17,16 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A throttle that a client sets reaches the copies of real brokers. */
 @Tag("ci")
+@Execution(ExecutionMode.CONCURRENT)
 class ThrottledMoveIT {
     @Test
     void aHigherReplicationFactorIsCopiedAtTheThrottle(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory);
+        try (TestCluster cluster = TestCluster.ofThree(directory, Timing.RELAXED);
                 GokafkaClient client = cluster.connect()) {
             client.topics().create("orders", 1, 1, Map.of());
             try (Producer producer = client.producer(ProducerConfig.defaults())) {

@@ -49,7 +49,7 @@ final class AbandonedStateIT {
     private record Load(String heap, int groups, int transactionalIds, int idLength, int producers) {}
 
     @Test
-    @Tag("ci")
+    @Tag("long")
     void aSmallBrokerRefusesNewcomersAndServesItsClients() throws Exception {
         offer(new Load("96m", 2_600, 1_900, 3_900, 2_000));
     }

@@ -41,7 +41,6 @@ final class AddATeamIT {
         assertEquals(0, Image.built().run(folder, Map.of(), "secure", "init").exit());
         try (TestCluster cluster = new TestCluster(folder, "offsets-topic-partitions=1", "share-topic-partitions=1")) {
             cluster.logInWith(folder.resolve("secure/client.properties"));
-            cluster.runCommandsInProcess();
             cluster.add().start("--config", "secure/broker.properties");
             cluster.awaitReady(cluster.node(0));
 

@@ -245,7 +245,6 @@ final class ApplyIT {
         assertEquals(0, Image.built().run(directory, Map.of(), "secure", "init").exit());
         TestCluster cluster = new TestCluster(directory, "offsets-topic-partitions=1", "share-topic-partitions=1");
         cluster.logInWith(directory.resolve("secure/client.properties"));
-        cluster.runCommandsInProcess();
         cluster.add().start("--config", "secure/broker.properties");
         cluster.awaitReady(cluster.node(0));
         return cluster;

@@ -156,13 +156,12 @@ final class BackupIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("long")
     void aDamagedObjectIsNamedNothingIsServedAndTheRestoreGoesOnAfterAKill() throws Exception {
         Path store = Files.createDirectory(folder.resolve("store"));
         try (TestCluster cluster = oneBroker("one", "object-store=" + store.toUri());
                 GokafkaClient client = cluster.connect()) {
             Kafka kafka = Kafka.of(cluster);
-            cluster.runCommandsInProcess();
             cluster.run("topics", "create", "orders", "--partitions", "1");
             kafka.fill("orders", 0, 100);
             cluster.run("backups", "create");

@@ -20,10 +20,13 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The key that blocks a line of an ordered queue is a part of a record. */
 @ExtendWith(SecureCluster.Shared.class)
 @Tag("ci")
+@Execution(ExecutionMode.CONCURRENT)
 class BlockingKeyIT {
     private static final String KEY = "secret-customer";
     private static final String LINE = "\"longestLine\":2,\"blockingOffset\":0";

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.HostPort;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.tck.consensus.Await;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -42,7 +43,7 @@ class BrokerConfigIT {
 
     @Test
     void defaultsAndLimitsTakeEffectAndOutlastARestart(@TempDir Path folder) throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(folder)) {
+        try (TestCluster cluster = TestCluster.ofThree(folder, Timing.RELAXED)) {
             Kafka kafka = Kafka.of(cluster);
             String topic = kafka.topic(1);
             cluster.run("brokers", "alter", "--config", "message.max.bytes=2KiB", "--config", "compression.type=zstd");

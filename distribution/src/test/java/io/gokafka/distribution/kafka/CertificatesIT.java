@@ -53,7 +53,7 @@ class CertificatesIT {
     void clientCertificateIsALoginButMakesNoBroker() throws Exception {
         String topic = cluster.admin().topic(1);
         cluster.gokafka("acls", "allow", "broker", "--topic", topic, "--read", "--write");
-        cluster.gokafka("secure", "certificate", "broker");
+        cluster.launch("secure", "certificate", "broker");
         Path properties = cluster.folder.resolve("clients/broker.properties");
 
         SecureCluster.clients(sslListener(), properties, Map.of()).fill(topic, 0, 1);
@@ -86,7 +86,7 @@ class CertificatesIT {
     void aRevokedCertificateLosesItsOpenConnections() throws Exception {
         String topic = cluster.admin().topic(1);
         String user = cluster.user(topic);
-        cluster.gokafka("secure", "certificate", user);
+        cluster.launch("secure", "certificate", user);
         ClientSecurity security = ClientConfig.of("unused:1")
                 .withSecurityOf(cluster.folder.resolve("clients/" + user + ".properties"))
                 .security()
@@ -94,7 +94,7 @@ class CertificatesIT {
         try (RawConnection asking =
                 new RawConnection(sslListener(), security.tls().getSocketFactory())) {
             assertEquals(1, topicsSeenBy(asking));
-            cluster.gokafka("secure", "revoke", user);
+            cluster.launch("secure", "revoke", user);
             Await.until("the certificate is refused", Kafka.PATIENCE, () -> topicsSeenBy(asking) == 0);
             assertTrue(asking.isClosedByBroker());
         }
@@ -102,7 +102,7 @@ class CertificatesIT {
                 "topics",
                 "list",
                 "--command-config",
-                "secure/clients/" + user + ".properties",
+                cluster.folder.resolve("clients/" + user + ".properties").toString(),
                 "-b",
                 cluster.brokers.node(0).grpc());
         assertNotEquals(0, refused.exit(), refused::toString);
@@ -119,8 +119,8 @@ class CertificatesIT {
 
     @Test
     void certificatesOfAnotherAuthorityAreRefusedByBothSides() throws Exception {
-        cluster.gokafka("secure", "init", "--out", "other");
-        cluster.gokafka("secure", "certificate", "admin", "--out", "other");
+        cluster.launch("secure", "init", "--out", "other");
+        cluster.launch("secure", "certificate", "admin", "--out", "other");
         Kafka stranger = SecureCluster.clients(
                 sslListener(),
                 cluster.directory.resolve("other/clients/admin.properties"),
@@ -131,7 +131,11 @@ class CertificatesIT {
                     () -> Kafka.get(admin.describeCluster().nodes()));
         }
         cluster.awaitLine("host=127.0.0.1", "the TLS handshake failed");
-        Image.Result result = cluster.attempt("topics", "list", "--command-config", "other/client.properties");
+        Image.Result result = cluster.attempt(
+                "topics",
+                "list",
+                "--command-config",
+                cluster.directory.resolve("other/client.properties").toString());
         assertTrue(result.err().contains("gokafka: the TLS handshake with broker "), result::toString);
     }
 
@@ -141,7 +145,7 @@ class CertificatesIT {
         String topic = cluster.admin().topic(3);
         try (SteadyProducer load = new SteadyProducer(cluster.admin(), topic)) {
             X509Certificate old = KeyFile.read(file, "").certificates().getFirst();
-            cluster.gokafka("secure", "renew");
+            cluster.launch("secure", "renew");
             X509Certificate renewed = KeyFile.read(file, "").certificates().getFirst();
             assertNotEquals(old, renewed);
             Await.until("all ports have the new certificate", Kafka.PATIENCE, () -> served().equals(Set.of(renewed)));

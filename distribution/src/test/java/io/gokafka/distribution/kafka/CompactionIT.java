@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.cli.InProcessCommand;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
@@ -97,7 +98,8 @@ class CompactionIT {
             List<String> expected = Reading.all(kafka, topic, 0).stream()
                     .map(record -> record.offset() + " " + record.key())
                     .toList(); // what is compacted between the two is read once more
-            Image.Result result = Image.built().run("consume", node.grpc(), topic, "0", "--format", "%o %k");
+            Image.Result result =
+                    InProcessCommand.run(Map.of(), "consume", node.grpc(), topic, "0", "--format", "%o %k");
             read.clear();
             read.addAll(result.out().lines().toList());
             return read.equals(expected);

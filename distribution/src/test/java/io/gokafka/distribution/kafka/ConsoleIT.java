@@ -9,6 +9,7 @@ import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.kit.process.Image;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void recordIsFoundGroupIsResetAndTopicIsMadeByKeyboard(Kafka kafka) throws Exception {
         String topic = kafka.topic(3);
         long first = System.currentTimeMillis() - 1_000_000; // a time for each, so that one record is the newest
@@ -169,7 +171,7 @@ class ConsoleIT {
     void tieredRecordsAreCountedAndFound(@TempDir Path folder) throws Exception {
         String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
         try (TestCluster cluster =
-                TestCluster.ofThree(folder, "object-store=" + store, "retention-check-interval=1s")) {
+                TestCluster.ofThree(folder, Timing.RELAXED, "object-store=" + store, "retention-check-interval=1s")) {
             Kafka kafka = Kafka.of(cluster);
             String topic = kafka.topic(1, Map.of("remote.storage.enable", "true", "local.retention.bytes", "0"));
             try (var producer = kafka.producer()) {
@@ -182,6 +184,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("long")
     void listShowsItsNewRowsWhenOtherRowsGo(Kafka kafka) throws Exception {
         String first = Kafka.name("first");
         String second = Kafka.name("second");

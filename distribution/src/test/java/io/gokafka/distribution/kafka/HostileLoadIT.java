@@ -11,6 +11,7 @@ import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.Timing;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ class HostileLoadIT {
 
     @Test
     void clusterServesItsUsersWhileOthersLoadAllPorts() throws Exception {
-        try (SecureCluster cluster = new SecureCluster(BrokerNode::useLaunchersOptions);
+        try (SecureCluster cluster = new SecureCluster(Timing.PRODUCTION, BrokerNode::useLaunchersOptions);
                 KafkaProducer<String, String> producer = cluster.admin().producer("linger.ms", 0)) {
             String topic = cluster.admin().topic(PARTITIONS);
             String nobody = cluster.user();

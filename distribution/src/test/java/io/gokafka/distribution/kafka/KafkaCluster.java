@@ -2,15 +2,10 @@ package io.gokafka.distribution.kafka;
 
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
+import io.gokafka.distribution.Timing;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -31,8 +26,6 @@ final class KafkaCluster implements ParameterResolver {
         "console=write"
     };
 
-    private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(KafkaCluster.class);
-
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == Kafka.class;
@@ -40,47 +33,14 @@ final class KafkaCluster implements ParameterResolver {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getRoot()
-                .getStore(NAMESPACE)
-                .computeIfAbsent("shared", key -> Shared.start(), Shared.class)
-                .kafka;
+        String outside = System.getProperty("gokafka.it.bootstrap", "");
+        return outside.isEmpty()
+                ? Kafka.ofSteady(SharedCluster.of(context, Timing.RELAXED).brokers())
+                : new Kafka(outside, Optional.empty());
     }
 
     /** The Kafka addresses of a cluster's brokers. */
     static String bootstrap(TestCluster cluster) {
         return cluster.nodes().stream().map(BrokerNode::kafka).collect(Collectors.joining(","));
-    }
-
-    /** What the root store closes at the end of the run. */
-    private record Shared(
-            Kafka kafka,
-            @Nullable TestCluster cluster,
-            @Nullable Path directory) implements AutoCloseable {
-        static Shared start() {
-            String outside = System.getProperty("gokafka.it.bootstrap", "");
-            if (!outside.isEmpty()) {
-                return new Shared(new Kafka(outside, Optional.empty()), null, null);
-            }
-            try {
-                Path directory = Files.createTempDirectory("gokafka-kafka-it");
-                TestCluster cluster = TestCluster.ofThree(directory, SETTINGS);
-                return new Shared(Kafka.ofSteady(cluster), cluster, directory);
-            } catch (IOException e) {
-                throw new AssertionError("the cluster does not start", e);
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            if (cluster == null || directory == null) {
-                return;
-            }
-            cluster.close();
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 }

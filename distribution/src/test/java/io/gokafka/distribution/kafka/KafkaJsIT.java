@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** KafkaJS: the scripts are {@code kafkajs.js}, which prints what is compared here. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("ci")
+@Tag("long")
 class KafkaJsIT {
     private final Kafka kafka;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,11 +22,13 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Brokers die and are restarted under Kafka clients that stay connected. */
 @Tag("ci")
 @Tag("repeated")
+@ExtendWith(FailureCluster.class)
 class KafkaLeaderKillIT {
     private static final int KILLS = Integer.getInteger("leader.kills", 3);
 
@@ -39,9 +42,10 @@ class KafkaLeaderKillIT {
     }
 
     @Test
-    void anIdempotentProducersRecordsAreThereOnceAndInOrderWhileLeadersDie() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory, KafkaCluster.SETTINGS)) {
-            Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
+    void anIdempotentProducersRecordsAreThereOnceAndInOrderWhileLeadersDieOverTls() throws Exception {
+        try (SecureCluster secure = new SecureCluster(Timing.PRODUCTION, _ -> {})) {
+            TestCluster cluster = secure.brokers;
+            Kafka kafka = secure.admin();
             String topic = kafka.topic(1);
             long sent;
             try (Traffic traffic = new Traffic(kafka, topic, 1)) {
@@ -50,8 +54,7 @@ class KafkaLeaderKillIT {
                     BrokerNode leader = cluster.leader(topic, 0);
                     leader.kill();
                     traffic.awaitAcknowledged(2000);
-                    leader.start();
-                    cluster.awaitReady(leader);
+                    secure.restart(leader);
                 }
                 sent = traffic.finish();
             }
@@ -140,36 +143,34 @@ class KafkaLeaderKillIT {
     }
 
     @Test
-    void everythingIsThereAfterAllBrokersWereKilledTogether() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory, KafkaCluster.SETTINGS)) {
-            Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
-            String topic = kafka.topic(3);
-            String group = Kafka.name("group");
-            List<Integer> counts = new ArrayList<>();
-            try (Members members = new Members(kafka, group, topic)) {
-                members.join(Protocol.CONSUMER_UNIFORM);
-                for (int p = 0; p < 3; p++) {
-                    kafka.fill(topic, p, 100 + p);
-                    counts.add(100 + p);
-                }
-                members.untilRead(303);
-                members.commit();
-            }
-            cluster.nodes().forEach(BrokerNode::kill);
-            for (BrokerNode node : cluster.nodes()) {
-                node.start();
-            }
-            cluster.nodes().forEach(cluster::awaitReady);
+    void everythingIsThereAfterAllBrokersWereKilledTogether(TestCluster cluster) throws Exception {
+        Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
+        String topic = kafka.topic(3);
+        String group = Kafka.name("group");
+        List<Integer> counts = new ArrayList<>();
+        try (Members members = new Members(kafka, group, topic)) {
+            members.join(Protocol.CONSUMER_UNIFORM);
             for (int p = 0; p < 3; p++) {
-                assertEquals(Reading.numbers(0, counts.get(p)), Reading.values(Reading.all(kafka, topic, p)));
+                kafka.fill(topic, p, 100 + p);
+                counts.add(100 + p);
             }
-            try (Members members = new Members(kafka, group, topic)) {
-                members.join(Protocol.CONSUMER_UNIFORM);
-                members.untilShared(3);
-                kafka.fill(topic, 0, 1);
-                members.untilRead(1);
-                assertEquals(100, members.records().getFirst().offset());
-            }
+            members.untilRead(303);
+            members.commit();
+        }
+        cluster.nodes().forEach(BrokerNode::kill);
+        for (BrokerNode node : cluster.nodes()) {
+            node.start();
+        }
+        cluster.nodes().forEach(cluster::awaitReady);
+        for (int p = 0; p < 3; p++) {
+            assertEquals(Reading.numbers(0, counts.get(p)), Reading.values(Reading.all(kafka, topic, p)));
+        }
+        try (Members members = new Members(kafka, group, topic)) {
+            members.join(Protocol.CONSUMER_UNIFORM);
+            members.untilShared(3);
+            kafka.fill(topic, 0, 1);
+            members.untilRead(1);
+            assertEquals(100, members.records().getFirst().offset());
         }
     }
 }

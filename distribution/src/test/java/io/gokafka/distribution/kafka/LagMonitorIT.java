@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** What a reader of {@code __consumer_offsets} finds. */
 @ExtendWith(KafkaCluster.class)
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("ci")
+@Tag("long")
 class LagMonitorIT {
     @Test
     void kafkasFormattersPrintCommitsAndMembersButNoAbortedCommit(Kafka kafka) throws Exception {

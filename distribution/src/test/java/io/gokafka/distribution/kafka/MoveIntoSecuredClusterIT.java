@@ -17,9 +17,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** An application without ACLs and without TLS moves into a secured cluster. */
 @Tag("ci")
+@Execution(ExecutionMode.CONCURRENT)
 class MoveIntoSecuredClusterIT {
     @TempDir
     private Path folder;
@@ -96,7 +99,6 @@ class MoveIntoSecuredClusterIT {
         here.logInWith(folder.resolve("secure/client.properties"));
         here.add().start("--config", "secure/broker.properties");
         for (TestCluster each : List.of(old, here)) {
-            each.runCommandsInProcess();
             each.awaitReady(each.node(0));
         }
     }

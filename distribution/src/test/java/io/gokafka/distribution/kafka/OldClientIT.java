@@ -33,6 +33,7 @@ class OldClientIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
+    @Tag("long")
     void whatItProducesTheNewClientConsumes(String codec) throws Exception {
         String topic = kafka.topic(1);
         String expected =
@@ -48,6 +49,7 @@ class OldClientIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"RangeAssignor", "CooperativeStickyAssignor"})
+    @Tag("long")
     void itConsumesInAGroupAndGoesOnAtItsCommit(String assignor) throws Exception {
         String topic = kafka.topic(1);
         String group = Kafka.name("old");

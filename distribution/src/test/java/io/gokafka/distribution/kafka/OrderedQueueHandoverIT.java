@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class OrderedQueueHandoverIT {
     void plannedHandoversRepeatNoJobAndPauseNoKey(@TempDir Path folder) throws IOException, InterruptedException {
         try (TestCluster cluster = TestCluster.ofThree(
                         folder,
-                        "avoid-suspect-brokers=false", // a suspect hands over without a wait for its jobs
+                        Timing.RELAXED,
                         "group-share-max-record-lock-duration=1h",
                         "group-share-record-lock-duration=1h");
                 Queue queue = new Queue(Kafka.of(cluster), "jobs", 1, "share.ordering.mode", "key");

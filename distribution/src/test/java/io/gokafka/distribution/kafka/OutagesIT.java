@@ -165,7 +165,6 @@ class OutagesIT {
                 "offsets-topic-partitions=1",
                 "transactions-topic-partitions=1",
                 "share-topic-partitions=1")) {
-            cluster.runCommandsInProcess();
             BrokerNode asked = cluster.add();
             BrokerNode second = cluster.add();
             BrokerNode last = cluster.add();
@@ -296,7 +295,6 @@ class OutagesIT {
         try (TestCluster source = new TestCluster(Files.createDirectory(folder.resolve("source")))) {
             var _ = source.add();
             source.startAll();
-            source.runCommandsInProcess();
             var _ = source.run("topics", "create", "copied");
             var _ = cluster.run(
                     "links", "create", "inbound", "--from", KafkaCluster.bootstrap(source), "--topics", "copied");

@@ -170,6 +170,6 @@ class RacksIT {
     }
 
     private Image.Result gokafka(String line) throws Exception {
-        return Image.built().run((line + " -b " + cluster.node(0).grpc()).split(" "));
+        return cluster.attempt((line + " -b " + cluster.node(0).grpc()).split(" "));
     }
 }

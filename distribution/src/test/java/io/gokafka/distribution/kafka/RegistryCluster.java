@@ -2,6 +2,7 @@ package io.gokafka.distribution.kafka;
 
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.kit.process.Image;
 import io.gokafka.kit.process.Ports;
 import java.io.IOException;
@@ -17,7 +18,8 @@ record RegistryCluster(TestCluster brokers, GokafkaClient client, String urls) i
     static final Map<String, String> VALIDATED = Map.of("confluent.value.schema.validation", "true");
 
     static RegistryCluster start(Path folder, int count) throws IOException {
-        TestCluster brokers = new TestCluster(Files.createDirectories(folder), "group-initial-rebalance-delay=0ms");
+        TestCluster brokers =
+                new TestCluster(Files.createDirectories(folder), Timing.RELAXED, "group-initial-rebalance-delay=0ms");
         List<String> urls = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {

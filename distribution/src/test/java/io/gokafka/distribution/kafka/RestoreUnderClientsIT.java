@@ -78,7 +78,6 @@ final class RestoreUnderClientsIT {
                 "group-share-heartbeat-interval=500ms")) {
             cluster.add();
             cluster.startAll();
-            cluster.runCommandsInProcess();
             Kafka kafka = Kafka.of(cluster);
             String topic = "orders";
             cluster.run("topics", "create", topic, "--partitions", "1");

@@ -16,10 +16,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Scheduled records with the command line and kcat. */
 @ExtendWith(KafkaCluster.class)
 @Tag("ci")
+@Execution(ExecutionMode.CONCURRENT)
 class ScheduleCommandsIT {
     private final Kafka kafka;
 
@@ -73,7 +76,7 @@ class ScheduleCommandsIT {
     }
 
     private String gokafka(int exit, String line) throws Exception {
-        Image.Result result = Image.built().run((line + " -b " + kafka.cluster().bootstrap()).split(" "));
+        Image.Result result = kafka.cluster().attempt(line.split(" "));
         assertEquals(exit, result.exit(), line + "\n" + result.err());
         return result.out() + result.err();
     }

@@ -94,7 +94,6 @@ final class SchedulesUnderFaultsIT {
         settings.addAll(List.of(more));
         TestCluster cluster = WallClocks.startCluster(
                 Files.createDirectory(folder.resolve(name)), brokers, settings.toArray(String[]::new));
-        cluster.runCommandsInProcess();
         return cluster;
     }
 

@@ -54,9 +54,7 @@ class SchemaClientsIT {
                                 .lines()
                                 .toList(),
                         topic);
-                if (topic.endsWith(FORMATS.getLast())) {
-                    cluster.brokers().runCommandsInProcess(); // the image's commands have had each format
-                }
+                if (topic.endsWith(FORMATS.getLast())) {}
             }
             for (String client : CLIENTS) {
                 // KafkaJS' client writes no message indexes, so Confluent's clients cannot read its Protobuf with any

@@ -46,7 +46,7 @@ class SecureClientsIT {
     void aPatternsPartitionsGoToTheMembersThatMaySeeThem() throws Exception {
         Files.writeString(cluster.directory.resolve("matcher.password"), SecureCluster.PASSWORD);
         String topic = admin.topic(2);
-        cluster.gokafka("users", "create", "matcher", "--password-file", "matcher.password");
+        cluster.launch("users", "create", "matcher", "--password-file", "matcher.password");
         cluster.gokafka("acls", "allow", "matcher", "--group", topic, "--read");
         try (var limited = cluster.as("matcher").consumer("group.id", topic, "group.protocol", "consumer");
                 var free = admin.consumer("group.id", topic, "group.protocol", "consumer")) {
@@ -72,7 +72,7 @@ class SecureClientsIT {
     @Test
     void theCommandsOfTheManualGiveAUserItsTopicsAndNoMore() throws Exception {
         Files.writeString(cluster.directory.resolve("billing.password"), SecureCluster.PASSWORD + "\r\n");
-        cluster.gokafka("users", "create", "billing", "--password-file", "billing.password");
+        cluster.launch("users", "create", "billing", "--password-file", "billing.password");
         cluster.gokafka("acls", "allow", "billing", "--topic", "orders*", "--read", "--group", "billing*");
         cluster.gokafka("produce", "orders-eu", "0", "first");
         Image.Result check = cluster.attempt("acls", "check", "billing", "--topic", "orders", "--write");

@@ -21,6 +21,7 @@ import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -78,12 +79,17 @@ final class SecureCluster implements AutoCloseable {
 
     /** @param prepare gets each broker before the broker starts */
     SecureCluster(Consumer<BrokerNode> prepare) throws Exception {
+        this(Timing.RELAXED, prepare);
+    }
+
+    SecureCluster(Timing timing, Consumer<BrokerNode> prepare) throws Exception {
         directory = Files.createTempDirectory("gokafka-secure-it");
         folder = directory.resolve("secure");
-        gokafka("secure", "init");
+        Image.built().secureInit(directory);
         Path keys = Files.writeString(directory.resolve("jwks.json"), new JWKSet(signer).toString());
         brokers = new TestCluster(
                 directory,
+                timing,
                 "kafka-listeners=ssl://127.0.0.1:0",
                 "registry-addr=127.0.0.1:0",
                 "oauth-jwks=" + keys,
@@ -116,23 +122,31 @@ final class SecureCluster implements AutoCloseable {
         brokers.awaitVoters(3);
     }
 
+    /** Starts a broker again, and waits until it is ready. */
+    void restart(BrokerNode node) throws IOException {
+        node.start("--config", "secure/broker.properties");
+        brokers.awaitReady(node);
+    }
+
     Path properties() {
         return folder.resolve("client.properties");
     }
 
-    /** Runs a command that must succeed, beside the folder {@code secure}. */
-    String gokafka(String... args) throws Exception {
-        Image.Result result = attempt(args);
-        assertEquals(0, result.exit(), result::toString);
-        return result.out();
+    /** Runs a client command that must succeed, as the administrator. */
+    String gokafka(String... args) {
+        return brokers.run(args);
     }
 
-    Image.Result attempt(String... args) throws Exception {
-        return Image.built()
-                .run(
-                        directory,
-                        brokers == null ? Map.of() : Map.of("GOKAFKA_BOOTSTRAP_SERVER", brokers.bootstrap()),
-                        args);
+    Image.Result attempt(String... args) {
+        return brokers.attempt(args);
+    }
+
+    /** Runs a command that must succeed through the launcher, beside the folder {@code secure}. */
+    String launch(String... args) throws Exception {
+        Image.Result result =
+                Image.built().run(directory, Map.of("GOKAFKA_BOOTSTRAP_SERVER", brokers.bootstrap()), args);
+        assertEquals(0, result.exit(), result::toString);
+        return result.out();
     }
 
     /** The clients of a properties file, with some settings changed. */

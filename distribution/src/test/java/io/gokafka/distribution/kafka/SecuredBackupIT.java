@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A secured cluster is backed up in S3, and restored into another secured cluster. */
-@Tag("ci")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 final class SecuredBackupIT {
     private static final String STORE = "s3://" + SeaweedFs.BUCKET + "/prod";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,10 @@ final class ShareGroupsAsInKafkaIT {
     static void start() throws Exception {
         apache = ApacheKafka.start(ApacheKafka.Version.NEWEST, folder.resolve("kafka"), 1, _ -> KAFKA_SETTINGS);
         cluster = TestCluster.ofThree(
-                folder, "group-share-min-record-lock-duration=1s", "group-share-heartbeat-interval=500ms");
+                folder,
+                Timing.RELAXED,
+                "group-share-min-record-lock-duration=1s",
+                "group-share-heartbeat-interval=500ms");
     }
 
     @AfterAll

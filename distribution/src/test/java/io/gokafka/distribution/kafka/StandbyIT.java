@@ -66,6 +66,7 @@ class StandbyIT {
     }
 
     @Test
+    @Tag("long")
     void aCopyOfATieredTopicIsTieredAndHasTheSizeOfTheWholeHistory(@TempDir Path first, @TempDir Path second)
             throws Exception {
         try (TestCluster primary = withStore(first);
@@ -106,7 +107,6 @@ class StandbyIT {
                 folder,
                 "link-sync-interval=200ms",
                 "object-store=" + Files.createDirectory(folder.resolve("store")).toUri());
-        cluster.runCommandsInProcess();
         cluster.add();
         return cluster;
     }

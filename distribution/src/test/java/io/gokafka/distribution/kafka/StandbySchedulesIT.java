@@ -136,7 +136,6 @@ final class StandbySchedulesIT {
     }
 
     private static Kafka start(TestCluster cluster) throws IOException {
-        cluster.runCommandsInProcess();
         cluster.add();
         cluster.startAll();
         return Kafka.of(cluster);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,11 +49,11 @@ final class StreamsBackupIT {
     @Test
     void eachWordIsCountedOnce() throws Exception {
         String store = Files.createDirectory(folder.resolve("store")).toUri().toString();
-        try (TestCluster old =
-                TestCluster.ofThree(Files.createDirectory(folder.resolve("old")), "object-store=" + store)) {
+        try (TestCluster old = TestCluster.ofThree(
+                Files.createDirectory(folder.resolve("old")), Timing.RELAXED, "object-store=" + store)) {
             backUpWhileCounting(old);
         }
-        try (TestCluster cluster = TestCluster.ofThree(Files.createDirectory(folder.resolve("new")))) {
+        try (TestCluster cluster = TestCluster.ofThree(Files.createDirectory(folder.resolve("new")), Timing.RELAXED)) {
             cluster.run("backups", "restore", "latest", "--from", store);
             Kafka kafka = Kafka.of(cluster);
             try (KafkaProducer<String, String> producer = kafka.producer()) {

@@ -10,6 +10,7 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
+import io.gokafka.distribution.Timing;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.time.Instant;
@@ -43,7 +44,7 @@ final class TeamSlipsIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theSecondTeamGetsItsShareOfEachLimit(boolean isReversed) throws Exception {
-        try (SecureCluster cluster = new SecureCluster();
+        try (SecureCluster cluster = new SecureCluster(Timing.PRODUCTION, _ -> {});
                 CarelessTeam shop = new CarelessTeam(cluster, team(cluster, "shop."))) {
             String user = team(cluster, "bank.");
             Kafka bank = cluster.as(user);

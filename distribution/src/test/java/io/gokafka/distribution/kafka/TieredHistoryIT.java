@@ -123,7 +123,7 @@ final class TieredHistoryIT {
 
     /** The uncommitted records of the first partition are more than the followers' reserves hold, until other partitions have freed space. */
     @Test
-    @Tag("ci")
+    @Tag("long")
     void fullFollowersTakeTheUncommittedRecordsThatStandBeforeTheUploads() throws Exception {
         fillFollowers("jgroups", "file");
     }

@@ -6,6 +6,7 @@ import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
+import io.gokafka.distribution.Timing;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,7 @@ final class TieredReplayIT {
     void aReplayDownloadsEachByteAboutOnce(@TempDir Path folder) throws Exception {
         try (TestCluster cluster = new TestCluster(
                 folder,
+                Timing.RELAXED,
                 "object-store=" + Files.createDirectory(folder.resolve("store")).toUri())) {
             BrokerNode broker = cluster.add();
             cluster.startAll();

@@ -6,7 +6,6 @@ import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +16,13 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Brokers die in the middle of transactions. */
 @Tag("ci")
+@ExtendWith(FailureCluster.class)
 class TransactionKillIT {
     private static final String ID = "transfers";
-
-    @TempDir
-    Path directory;
 
     @BeforeAll
     static void theBrokersAreOurs() {
@@ -34,40 +31,38 @@ class TransactionKillIT {
     }
 
     @Test
-    void transactionsStayWholeWhileTheirCoordinatorAndLeadersOfPartitionsDie() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory, KafkaCluster.SETTINGS)) {
-            Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
-            String topic = kafka.topic(2);
-            try (KafkaProducer<String, String> producer = kafka.producer("transactional.id", ID)) {
-                producer.initTransactions();
-                producer.beginTransaction();
-                send(producer, topic, "1 before");
-                BrokerNode coordinator = coordinator(kafka, cluster);
-                coordinator.kill();
-                send(producer, topic, "1 after");
-                producer.commitTransaction();
-                restart(cluster, coordinator);
+    void transactionsStayWholeWhileTheirCoordinatorAndLeadersOfPartitionsDie(TestCluster cluster) throws Exception {
+        Kafka kafka = new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
+        String topic = kafka.topic(2);
+        try (KafkaProducer<String, String> producer = kafka.producer("transactional.id", ID)) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            send(producer, topic, "1 before");
+            BrokerNode coordinator = coordinator(kafka, cluster);
+            coordinator.kill();
+            send(producer, topic, "1 after");
+            producer.commitTransaction();
+            restart(cluster, coordinator);
 
-                producer.beginTransaction();
-                send(producer, topic, "2 before");
-                BrokerNode leader = cluster.leader(topic, 0);
-                leader.kill();
-                send(producer, topic, "2 after");
-                producer.abortTransaction();
-                restart(cluster, leader);
+            producer.beginTransaction();
+            send(producer, topic, "2 before");
+            BrokerNode leader = cluster.leader(topic, 0);
+            leader.kill();
+            send(producer, topic, "2 after");
+            producer.abortTransaction();
+            restart(cluster, leader);
 
-                producer.beginTransaction();
-                send(producer, topic, "3");
-                coordinator = coordinator(kafka, cluster);
-                producer.commitTransaction();
-                coordinator.kill(); // partitions may not know yet that it is committed
-            }
-            for (int partition = 0; partition < 2; partition++) {
-                assertEquals(
-                        List.of("1 before", "1 after", "3"),
-                        Reading.values(Reading.committed(kafka, topic, partition)),
-                        "partition " + partition);
-            }
+            producer.beginTransaction();
+            send(producer, topic, "3");
+            coordinator = coordinator(kafka, cluster);
+            producer.commitTransaction();
+            coordinator.kill(); // partitions may not know yet that it is committed
+        }
+        for (int partition = 0; partition < 2; partition++) {
+            assertEquals(
+                    List.of("1 before", "1 after", "3"),
+                    Reading.values(Reading.committed(kafka, topic, partition)),
+                    "partition " + partition);
         }
     }
 

@@ -41,6 +41,7 @@ final class CutOffSourceTest {
     private Path home;
 
     @Test
+    @Tag("long")
     void theLinkReadsFromABrokerWithCurrentMetadata() throws Exception {
         try (Brokers brokers = new Brokers(home, 3)) {
             byte[] before;

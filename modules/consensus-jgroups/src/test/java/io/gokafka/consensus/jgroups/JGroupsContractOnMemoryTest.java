@@ -6,7 +6,7 @@ import io.gokafka.tck.storage.InMemoryStorageProvider;
 import org.junit.jupiter.api.Tag;
 
 /** The plugin over the storage in memory. */
-@Tag("ci")
+@Tag("long")
 class JGroupsContractOnMemoryTest extends ShippedContract {
     @Override
     protected ConsensusProvider consensus() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract, on a mock with the differences of each kind of server. */
-@Tag("ci")
+@Tag("long")
 @ParameterizedClass
 @EnumSource
 final class S3ModesContractTest extends ObjectStoreContract {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("long")
 final class S3StoreTest extends ObjectStoreContract {
     private static final ByteBuffer CONTENT = StandardCharsets.UTF_8.encode("some bytes of an object");
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 /** Segments and indexes so small that there are many, and no journal: every sync is one of the log's own files. */
-@Tag("ci")
+@Tag("long")
 class CrashTest extends PowerLossContract {
     @Override
     protected StorageProvider provider() {

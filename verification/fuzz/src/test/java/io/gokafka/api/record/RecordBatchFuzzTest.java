@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("ci")
+@Tag("long")
 class RecordBatchFuzzTest {
     private static final int MAX_UNFOLDED = 1 << 20;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Certificates, keys and revocation lists. PEM is mutated as text, and its content as DER. */
-@Tag("ci")
+@Tag("long")
 class KeyFileFuzzTest {
     private static final String PASSWORD = "sample";
 

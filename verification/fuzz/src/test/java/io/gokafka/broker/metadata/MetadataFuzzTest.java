@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class MetadataFuzzTest {
     private static final BrokerId A = new BrokerId("a");
     private static final List<BrokerId> BOTH = List.of(A, new BrokerId("b"));

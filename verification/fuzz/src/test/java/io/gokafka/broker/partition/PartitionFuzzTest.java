@@ -29,7 +29,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class PartitionFuzzTest {
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochMilli(SampleBatches.TIME));
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What users type, or pipe into a command. */
-@Tag("ci")
+@Tag("long")
 class CommandLineFuzzTest {
     @Test
     void template() throws Exception {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class RaftMessageFuzzTest {
     private static final BrokerId A = new BrokerId("a");
     private static final List<BrokerId> VOTERS = List.of(A, new BrokerId("b"));

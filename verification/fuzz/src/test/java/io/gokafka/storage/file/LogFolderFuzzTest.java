@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mutates one file of a log. Then verifies the log as the command line does, opens it as a broker does, and reads all of it. */
-@Tag("ci")
+@Tag("long")
 class LogFolderFuzzTest {
     private static final LogId LOG = new LogId("orders-0");
     private static final LogConfig SMALL_SEGMENTS = new LogConfig(300, Duration.ofDays(7));

@@ -195,7 +195,7 @@ final class JsonComparisonTest {
 
     /** Mostly keywords that evaluate, so that many pairs differ in what a branch evaluates. */
     @Test
-    @Tag("ci")
+    @Tag("long")
     void compatibleSchemasWithUnevaluatedKeywordsAcceptTheWritersValues() {
         List<String> parts = List.of(
                 "{}",
@@ -311,7 +311,7 @@ final class JsonComparisonTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("long")
     void compatibleReaderAcceptsEveryValueOfTheWriter() {
         Random random = new Random(4);
         List<ParsedSchema> schemas = new ArrayList<>();

@@ -185,9 +185,9 @@ class GatherTest {
     }
 
     /** The power fails at each step of the gathering, and of the deletion of the originals. */
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void noStepLosesARecordWhenThePowerFails(boolean losesIndex) throws IOException {
         int step = 0;
         for (boolean wasCut = true; wasCut; step++) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class StoredValuesFuzzTest {
     private static final BrokerId A = new BrokerId("node1");
 

@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class TransactionsFuzzTest {
     private static final List<StateRecord> RECORDS = List.of(
             ProducerCodec.encode(new TransactionalProducer(

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a stranger sends to log in. The SCRAM messages are those of RFC 7677, section 3. */
-@Tag("ci")
+@Tag("long")
 class LoginFuzzTest {
     private static final String SERVER_NONCE = "%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0";
     private static final String FIRST = "n,,n=user,r=rOprNGfwEbeRWgbNEkqO";

@@ -16,7 +16,7 @@ import org.jgroups.util.ExtendedUUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class JGroupsFuzzTest {
     @Test
     void header() throws Exception {

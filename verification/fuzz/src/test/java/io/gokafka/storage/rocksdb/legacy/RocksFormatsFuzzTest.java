@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the plugin reads of RocksDB's files itself, and its own values in the database. */
-@Tag("ci")
+@Tag("long")
 class RocksFormatsFuzzTest {
     private static final int HEADER = 7;
 

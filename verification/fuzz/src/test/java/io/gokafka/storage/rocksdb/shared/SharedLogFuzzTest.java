@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the shared log reads from its files and its index, behind their checksums. */
-@Tag("ci")
+@Tag("long")
 class SharedLogFuzzTest {
     private static final RecordBatch BATCH = RecordBatchBuilder.single(1000, null, new byte[] {1, 2, 3}, List.of());
     private static final Run RUN = new Run(1, 2, 1, -1, 1000, List.of(BATCH));

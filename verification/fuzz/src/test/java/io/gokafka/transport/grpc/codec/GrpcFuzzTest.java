@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The messages of all calls. The first byte of an input chooses the call. */
-@Tag("ci")
+@Tag("long")
 class GrpcFuzzTest {
     @Test
     void requests() throws Exception {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests of every version of every API: cut from a stream, decoded, mapped to the broker's requests, and answered. */
-@Tag("ci")
+@Tag("long")
 class KafkaRequestFuzzTest {
     private static final int MAX_REQUEST_BYTES = 1 << 20;
 

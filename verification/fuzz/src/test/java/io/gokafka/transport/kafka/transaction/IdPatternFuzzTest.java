@@ -5,7 +5,7 @@ import io.gokafka.fuzz.Fuzz;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class IdPatternFuzzTest {
     @Test
     void patterns() throws Exception {

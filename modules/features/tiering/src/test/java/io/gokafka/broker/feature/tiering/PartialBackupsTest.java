@@ -64,6 +64,7 @@ final class PartialBackupsTest extends TieringFixture {
     }
 
     @Test
+    @Tag("long")
     void aTopicWithoutALeaderIsLeftOutAndTheBackupIsNotCalledGood() throws IOException {
         String store = Files.createDirectories(folder.resolve("store")).toUri().toString();
         clusters.add(new WholeBrokers(folder.resolve("three"))

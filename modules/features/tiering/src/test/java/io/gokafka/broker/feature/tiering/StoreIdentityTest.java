@@ -49,7 +49,7 @@ final class StoreIdentityTest extends TieringFixture {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("long")
     void aCopyBesideItsIdleOriginalDeletesNothingAndBothSaySo() throws IOException {
         start("one");
         create(TIERED);

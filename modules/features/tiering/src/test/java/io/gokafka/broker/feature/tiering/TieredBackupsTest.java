@@ -84,6 +84,7 @@ final class TieredBackupsTest extends TieringFixture {
     }
 
     @Test
+    @Tag("long")
     void afterRestoredDataDirectoriesNothingIsDeletedUntilAnOperatorAgrees() throws IOException {
         start("one");
         create(TIERED);

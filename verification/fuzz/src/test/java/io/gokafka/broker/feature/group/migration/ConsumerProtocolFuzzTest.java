@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bytes that the members of a classic group send each other. The broker and the command line read them. */
-@Tag("ci")
+@Tag("long")
 class ConsumerProtocolFuzzTest {
     private static final byte[] ASSIGNMENT = ConsumerAssignment.write(
             new TreeSet<>(List.of(new TopicPartition("a", 0), new TopicPartition("a", 1), new TopicPartition("b", 7))),

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("long")
 class GroupsFuzzTest {
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
     private static final SortedSet<TopicPartition> PARTITIONS =
