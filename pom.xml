@@ -124,6 +124,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
     <image.complete>false</image.complete>
+    <!-- Builds only the jars, as the linters need. -->
+    <image.skip>false</image.skip>
     <!-- The profile "long" makes all repetitions instead. -->
     <test.repetitions>"@${maven.multiModuleProjectDirectory}/.mvn/short-run.args"</test.repetitions>
     <!-- Only the long tests last until the optimising compiler has paid for its CPU time. -->
@@ -594,7 +596,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- "spotless:apply" fixes, and the profile "lint" checks. -->
+        <!-- "spotless:apply" fixes, and ".ci/run format" checks. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless-plugin.version}</version>
@@ -641,12 +643,15 @@
       </modules>
     </profile>
 
-    <!-- What ".ci/run lint" runs: javac's warnings, Error Prone, NullAway and the formatter's check. -->
+    <!-- What ".ci/run lint" runs: javac's warnings, Error Prone and NullAway. -->
     <profile>
       <id>lint</id>
+      <properties>
+        <!-- After a failure, ".ci/run lint" overrides these two to list all other findings. -->
+        <lint.strict>-Werror</lint.strict>
+        <lint.error-prone/>
+      </properties>
       <build>
-        <!-- A folder of its own, so that a class that was compiled without the checks never counts as checked. -->
-        <directory>${project.basedir}/target/lint</directory>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -655,10 +660,10 @@
                 <showWarnings>true</showWarnings>
                 <compilerArgs>
                   <arg>${lint}${lint.module}</arg>
-                  <arg>-Werror</arg>
+                  <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${error-prone.off} ${error-prone.module} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,com.beust.jcommander.Parameter,com.beust.jcommander.ParametersDelegate</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${lint.error-prone} ${error-prone.off} ${error-prone.module} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,com.beust.jcommander.Parameter,com.beust.jcommander.ParametersDelegate</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -676,21 +681,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>validate</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
 
@@ -715,11 +705,10 @@
       </properties>
     </profile>
 
-    <!-- -Pci: only the tests with the tag "ci". -->
+    <!-- -Pci: what CI runs: also the tests with the tags "slow" and "ci", on the complete image. -->
     <profile>
       <id>ci</id>
       <properties>
-        <groups>ci</groups>
         <excludedGroups>long</excludedGroups>
         <image.complete>true</image.complete>
       </properties>

@@ -1,9 +1,12 @@
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
@@ -15,6 +18,7 @@ import org.xml.sax.SAXException;
 /**
  * Prints the skipped tests with their reasons, and the failed tests with their logs: {@code java TestSummary.java FILE}.
  * Reads Maven's reports below the working directory. Reports that are older than the file belong to an earlier build.
+ * Also writes each failure with the command that repeats it to target/failed-tests.txt, and each class's time to target/test-times.txt.
  */
 final class TestSummary {
     /** The depth of modules/features/NAME. */
@@ -40,6 +44,17 @@ final class TestSummary {
             return method.isEmpty() ? className() : className() + "." + method;
         }
 
+        /** Parameters and the names of dynamic tests select nothing, so the command runs all cases of the method. */
+        String command() {
+            String method = test().getAttribute("name").replaceFirst("\\W.*", "");
+            String selector = test().getAttribute("classname") + (method.isEmpty() ? "" : "#" + method);
+            return ".ci/test '" + selector + "'"
+                    + elements(mark.getOwnerDocument().getDocumentElement(), "property")
+                            .filter(property -> property.getAttribute("name").matches("gokafka\\.(consensus|storage)"))
+                            .map(property -> " -D" + property.getAttribute("name") + "=" + property.getAttribute("value"))
+                            .collect(Collectors.joining());
+        }
+
         String reason() {
             return (mark.getAttribute("message") + "\n" + mark.getTextContent())
                     .strip()
@@ -57,12 +72,14 @@ final class TestSummary {
         DocumentBuilder parser = DocumentBuilderFactory.newInstance().newDocumentBuilder();
         List<Outcome> skipped = new ArrayList<>();
         List<Outcome> failed = new ArrayList<>();
+        Map<String, Double> seconds = new TreeMap<>();
         for (File report : reports(new File("."), MODULE_DEPTH).toList()) {
             if (report.lastModified() < began) {
                 continue;
             }
             try {
                 Element suite = parser.parse(report).getDocumentElement();
+                seconds.put(suite.getAttribute("name"), Double.valueOf(suite.getAttribute("time")));
                 elements(suite, "skipped").forEach(mark -> skipped.add(new Outcome(report, mark)));
                 elements(suite, "failure", "error").forEach(mark -> failed.add(new Outcome(report, mark)));
             } catch (IOException | SAXException e) {
@@ -71,6 +88,16 @@ final class TestSummary {
         }
         printSkipped(skipped);
         printFailed(failed);
+        write("failed-tests.txt", failed.stream().map(test -> test.name() + ": " + test.reason().replace('\t', ' ') + "\t" + test.command()));
+        write(
+                "test-times.txt",
+                seconds.entrySet().stream()
+                        .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                        .map(each -> "%6.0f s  %s".formatted(each.getValue(), each.getKey())));
+    }
+
+    private static void write(String name, Stream<String> lines) throws IOException {
+        Files.write(Files.createDirectories(Path.of("target")).resolve(name), lines.toList());
     }
 
     private static void printSkipped(List<Outcome> skipped) {
@@ -89,7 +116,10 @@ final class TestSummary {
         }
         failed.stream().limit(MAX_LOGS).forEach(TestSummary::printLog);
         System.out.printf("%nFailed tests: %d%n", failed.size());
-        failed.stream().limit(MAX_NAMES).forEach(test -> printIndented(test.name() + ": " + test.reason()));
+        failed.stream().limit(MAX_NAMES).forEach(test -> {
+            printIndented(test.name() + ": " + test.reason());
+            System.out.println("      repeat: " + test.command());
+        });
     }
 
     private static void printLog(Outcome failed) {

@@ -237,6 +237,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${image.skip}</skip>
               <executable>sh</executable>
               <arguments>
                 <argument>${project.basedir}/src/build/image.sh</argument>
@@ -260,8 +261,8 @@
           <!-- The optimising compiler would take the cores from the brokers. -->
           <argLine>${test.jvm} -XX:TieredStopAtLevel=1</argLine>
           <properties>
-            <!-- Classes that mostly wait say that they may run at the same time.
-                 A third test at once starves the brokers and commands on two cores. -->
+            <!-- Classes that mostly wait say that they may run at the same time. The other classes run one after another.
+                 A failed test keeps its folder, which has the brokers' logs. -->
             <configurationParameters>
               junit.jupiter.testclass.order.default = io.gokafka.distribution.SharedClustersLast
               junit.jupiter.execution.parallel.enabled = true
@@ -269,7 +270,8 @@
               junit.jupiter.execution.parallel.mode.classes.default = same_thread
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+              junit.jupiter.tempdir.cleanup.mode.default = ON_SUCCESS
             </configurationParameters>
           </properties>
           <systemPropertyVariables>

@@ -1,4 +1,4 @@
-# Runs .ci/run for each change, and its long form once a week. docs/development/testing.md describes the steps.
+# Runs .ci/run for each change, and the long parts once a week and for a release. docs/development/testing.md describes the parts.
 name: CI
 
 on:
@@ -21,9 +21,31 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  # The long parts take many hours together, so each gets a job, and a failed job can be run again by itself.
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - id: list
+        env:
+          LONG: ${{ inputs.long || github.event_name == 'schedule' }}
+        run: |
+          parts=$({ echo each-change; [ "$LONG" != true ] || .ci/run --list-long; } | jq -Rcn '[inputs]')
+          echo "parts=$parts" >>"$GITHUB_OUTPUT"
+
+  test:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.plan.outputs.parts) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ matrix.part == 'each-change' && 90 || 300 }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -38,16 +60,17 @@ jobs:
       # As root, because the attacks need network namespaces.
       - name: Build and test
         env:
-          LONG: ${{ (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
-        run: sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${LONG:+"$LONG"}
+          PART: ${{ matrix.part != 'each-change' && matrix.part || '' }}
+        run: sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${PART:+"$PART"}
       - name: Let the upload read root's files
         if: failure()
         run: sudo chown -R "$(id -u)" .
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports
+          name: reports-${{ matrix.part }}
           path: |
+            target/ci/
             **/target/surefire-reports/
             **/target/failsafe-reports/
             verification/harness/target/attack/*/*.log

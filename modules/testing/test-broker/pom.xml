@@ -43,6 +43,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${image.skip}</skip>
               <executable>sh</executable>
               <arguments>
                 <argument>${project.basedir}/pack.sh</argument>

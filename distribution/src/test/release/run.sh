@@ -7,7 +7,7 @@ distribution/src/release/tools.sh --checks
 PATH=$PATH:$root/distribution/target/tools/actionlint/bin
 
 step "the scripts and the workflows pass their linters"
-shellcheck --severity=warning --external-sources --source-path=SCRIPTDIR --exclude=SC1090 release \
+shellcheck --severity=warning --external-sources --source-path=SCRIPTDIR --exclude=SC1090 release .ci/{run,test,*.sh} \
   distribution/src/{build,debian,release,site,test/release,windows}/*.sh distribution/src/debian/{postinst,prerm,postrm} \
   verification/platforms/{arm,macos,windows,*.sh}
 if command -v actionlint >/dev/null; then actionlint; else skip "actionlint is not installed"; fi

@@ -1,0 +1,191 @@
+# The parts of ".ci/run --long", in their order. Sourced by .ci/run.
+# shellcheck shell=bash disable=SC2034,SC2154 # .ci/run and this file share their variables
+
+long_parts=(
+  long-units long-brokers long-clients test-broker hostile-load upgrades planned-work kafka kafka-tests safety search simulation
+  attacks tls-attacks ordered-queues jgroups-raft jgroups-raft-attacks downtime power-cuts year
+  examples containers kubernetes macos windows arm release
+)
+
+# The long tests that need another program than gokafka have parts of their own.
+with_old_versions=RollingUpgradeIT,LinkUpgradeIT
+with_kafka=KafkaAsSourceIT,StreamsBackupIT,FailoverGuideIT,MoveFromKafkaIT,ShareGroupsAsInKafkaIT,SecuredSourceIT,SilentBrokerIT
+
+image_for_users() { ./mvnw -B -q -Dimage.only package; }
+
+long_image_tests() { # LAST-MODULE CLASS,... FLAG...
+  maven_tests ./mvnw verify -T1 -Plong -Dgroups=long,repeated -pl "$1" -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false "${@:3}" -Dit.test="$2"
+}
+
+part_long-units() {
+  maven_tests ./mvnw test -T1 -Plong -Dgroups=long,repeated
+}
+
+part_long-brokers() {
+  # The example plugin is built from the published artifacts alone. The image tests then run it on a cluster.
+  examples/storage-sqlite/build
+  long_image_tests distribution '*IT,!**/distribution/kafka/*'
+}
+
+part_long-clients() {
+  long_image_tests distribution "**/distribution/kafka/*IT,!HostileLoadIT,!PlannedWorkIT,!${with_old_versions//,/,!},!${with_kafka//,/,!}"
+}
+
+part_test-broker() {
+  long_image_tests modules/testing/test 'io/gokafka/test/*IT' -Dfailsafe.failIfNoSpecifiedTests=false
+}
+
+part_hostile-load() {
+  long_image_tests distribution HostileLoadIT
+}
+
+part_upgrades() {
+  $tests/released.sh all
+  long_image_tests distribution $with_old_versions
+}
+
+part_planned-work() {
+  $tests/released.sh
+  $tests/sarama.sh
+  long_image_tests distribution PlannedWorkIT
+}
+
+part_kafka() {
+  $tests/kafka.sh
+  long_image_tests distribution $with_kafka
+}
+
+part_kafka-tests() {
+  step verification/kafka-tests/run
+  step env STORAGE=file verification/kafka-tests/run 'Produce|Fetch|ListOffsets|DeleteRecords|Transactions'
+}
+
+part_safety() {
+  step verification/harness/src/safety/break-rules.sh -n all
+}
+
+part_search() {
+  step verification/search --long
+  step verification/harness/src/safety/break-rules.sh -n -s all
+}
+
+part_simulation() {
+  step ./simulate --threads 2 --first 1001 --seeds 150
+  step ./simulate --threads 2 --first 1001 --seeds 50 --queues
+  step ./simulate --threads 2 --first 1001 --seeds 50 --ordered
+  step ./simulate --seeds 1 --ordered --large
+  step ./simulate --threads 2 --first 1001 --seeds 50 --downtime
+  step ./simulate --threads 2 --first 1001 --seeds 50 --schedules
+  step ./simulate --threads 2 --first 1001 --seeds 50 --limits
+  step ./simulate --threads 2 --first 1001 --seeds 100 --backups
+  step ./simulate --threads 2 --first 1001 --seeds 100 --tiering
+  step ./simulate --threads 2 --first 1001 --seeds 50 --first-starts
+  step ./simulate --threads 2 --first 1001 --seeds 500 --mistakes
+  step ./simulate --threads 2 --first 1001 --seeds 1000 --one-partition
+}
+
+part_attacks() {
+  # Damage, losses of power, killed leaders, clocks that jump, a lost disk and moves are all in this seed.
+  attack 2430 --duration 60s --brokers 3 --plain --processors 0
+  # Cloned, old, unmounted, swapped and stalled disks.
+  attack 1 --duration 60s --brokers 3 --plain --processors 0 --faults mistakes
+  # Tiered topics, with a store that is away or damaged at times.
+  attack 1 --duration 30s --brokers 3 --plain --processors 0 --tiering
+  # The faults of the first run on the other storage.
+  attack 2430 --duration 60s --brokers 3 --plain --processors 0 --storage file
+  # Kafka Connect and Kafka Streams, with killed brokers and instances.
+  attack 1 --workload pipeline --duration 20s --faults kill-leader,kill-coordinator
+  # The workers of a share group.
+  attack 2 --workload queues --duration 20s --brokers 3 --plain --processors 0 --faults kill-leader,kill-coordinator,pause,cut-leader
+}
+
+part_tls-attacks() {
+  # Production's setup under every kind of fault: TLS, logins, and the launcher's JVM options.
+  attack 2430 --duration 60s --rate 100 --brokers 3 --tls --launcher-jvm --processors 0
+}
+
+part_ordered-queues() {
+  local run=(--workload queues --ordered --brokers 3 --plain --processors 0 --faults kill-leader,kill-coordinator,isolate,pause,stop)
+  # The control comes first: a test that passes an unordered queue proves nothing.
+  attack 1 "${run[@]}" --duration 10s --control
+  attack 2 "${run[@]}" --duration 40s --compacted
+  attack 3 "${run[@]}" --duration 3m --rate 700 --jobs 100000
+}
+
+part_jgroups-raft() {
+  local features=(
+    BackupIT RestoreUnderClientsIT SecuredBackupIT MigrationIT 'Standby*IT' 'Tier*IT'
+    ThrottledMoveIT GrowAndShrinkIT BalanceIT RecoverIT RejoinIT DiskMistakesIT '*RepairIT' DiskFullIT StorageToolsIT
+    QueuesIT ShareGroupIT ShareGroupFaultsIT MixedWorkloadIT DelayIT 'Schedule*IT' 'Transaction*IT'
+    GroupIT CompactionIT FollowerReadIT RegistryKillIT SecuritySwitchIT KafkaToolsIT DailyWorkIT TourIT
+  )
+  maven_tests ./mvnw verify -T1 -Plong -pl distribution -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
+    -Dgokafka.consensus=jgroups-raft -Dit.test="$(IFS=,; echo "${features[*]}")"
+}
+
+part_jgroups-raft-attacks() {
+  # Four or five brokers fill two cores, so a broker's start can take a minute. With TLS, so many brokers would be too slow to judge.
+  local seed run=(--processors 0 --consensus jgroups-raft --equal-within 4m)
+  # Together, the schedules of these seeds have each kind of fault.
+  for seed in 10 201 1395 2272 2430; do
+    attack $seed "${run[@]}" --duration 60s --plain
+  done
+  attack 1 "${run[@]}" --duration 60s --brokers 3 --plain --faults mistakes
+  attack 2 "${run[@]}" --duration 15s --rate 100 --brokers 3 --tls --faults kill-leader,pause,cut-leader
+}
+
+part_downtime() {
+  local run=(--workload downtime --duration 20s) network=silent-host,cut-off,broken-link,one-way-link,mtu-black-hole
+  # The seeds hit different brokers and links. Seed 0 hits the leader of the metadata.
+  attack 2 "${run[@]}"
+  attack 0 "${run[@]}" --faults $network --tls
+  attack 1 "${run[@]}" --faults $network --brokers 5
+  attack 3 "${run[@]}" --faults all,-silent-for-clients,-planned-work --consensus jgroups-raft
+  attack 4 "${run[@]}" --faults broken-link,slow-drain --storage file
+}
+
+part_power-cuts() {
+  # The control comes first: a test that misses the losses of durability=os proves nothing.
+  local status=0
+  verification/power-cuts --seed 1 --control || status=$?
+  case $status in
+    0) step verification/power-cuts --seed 1 ;;
+    77) echo "SKIPPED: this machine cannot run the cuts of power" ;;
+    *) return $status ;;
+  esac
+}
+
+part_year() {
+  attack 12 --workload year
+  attack 3 --workload year --months 6 --brokers 1 --storage file
+}
+
+part_examples() {
+  image_for_users
+  step $tests/first-steps.sh
+  # Projects that use gokafka-test, offline on Java 17 and 25.
+  step modules/testing/test/run-examples
+}
+
+part_containers() {
+  image_for_users
+  distribution/src/container/tools.sh --test
+  distribution/src/container/test/run
+}
+
+part_kubernetes() {
+  image_for_users
+  $tests/released.sh
+  distribution/src/container/tools.sh --kubernetes
+  distribution/src/container/test/run --kubernetes
+}
+
+# A test exits with 77 after it has said what this machine lacks.
+platform() { "verification/platforms/$1" || { [ $? = 77 ] && echo "SKIPPED: this machine cannot stand in for $1"; }; }
+part_macos() { platform macos; }
+part_windows() { platform windows; }
+part_arm() { platform arm; }
+
+part_release() {
+  $tests/release/run.sh
+}
