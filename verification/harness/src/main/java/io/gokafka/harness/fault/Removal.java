@@ -67,7 +67,7 @@ final class Removal {
         return refusals.getOrDefault(node, 0) >= PATIENCE;
     }
 
-    /** A partition that cannot get a leader without the lost broker counts on it for ever; see "What is not covered" in docs/development/testing.md. */
+    /** A partition that cannot get a leader without the lost broker counts on it for ever; see "What is not covered" in docs/development/fault-testing.md. */
     private void recoverStuck(Node lost) {
         List<Node> others =
                 world.cluster().nodes().stream().filter(n -> n != lost).toList();
