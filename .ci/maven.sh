@@ -44,7 +44,7 @@ maven_with_warm_linters() { # ARGUMENT...
   ./mvnw -B -q -f .ci/linters/pom.xml dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile="$linters" || return
   home=$(./mvnw -B --version | sed -n 's/^Maven home: //p')
   # env.class.path keeps javac from compiling against that class path when a module has none of its own.
-  "$JAVA_HOME/bin/java" @.mvn/jvm.config -Denv.class.path=.ci/linters -cp "$home/boot/*:$(cat "$linters")" \
+  "$JAVA_HOME/bin/java" @.mvn/jvm.config -XX:TieredStopAtLevel=4 -Xms2g -Xmx3g -Denv.class.path=.ci/linters -cp "$home/boot/*:$(cat "$linters")" \
     -Dclassworlds.conf="$home/bin/m2.conf" -Dmaven.home="$home" -Dmaven.multiModuleProjectDirectory="$PWD" \
     org.codehaus.plexus.classworlds.launcher.Launcher "$@"
 }

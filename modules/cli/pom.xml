@@ -14,7 +14,7 @@
 
   <properties>
     <!-- The image waits for this module's tests, and few other modules are left to use the second core. -->
-    <forkCount>2</forkCount>
+    <forkCount>3</forkCount>
   </properties>
 
   <dependencies>

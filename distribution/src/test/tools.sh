@@ -2,7 +2,7 @@
 # Installs what tests need and Maven does not bring: kcat, confluent-kafka for Python (Debian) and KafkaJS (npm) for the tests with Kafka clients; ip, tc, nft
 # and cc (Debian) for the fault harness; Chromium and Prometheus (Debian), playwright-core and axe-core (npm) for the console and the metrics.
 # What cannot be installed is said, and its tests are skipped then; with CI=true
-# those with Kafka clients fail.
+# those with Kafka clients fail. --ci leaves out what only the long tests need.
 set -u
 here=$(cd "$(dirname "$0")/../.." && pwd -P)
 root=
@@ -34,6 +34,8 @@ if [ ! -d "$here/target/node_modules/axe-core" ]; then
   npm install --silent --no-audit --no-fund --no-save --prefix "$here/target" kafkajs@2.2.4 playwright-core@1.66.1 axe-core@4.14.1 ||
     echo "NOT INSTALLED: KafkaJS, playwright-core, axe-core. Their tests need them." >&2
 fi
+
+[ "${1-}" != --ci ] || exit 0
 
 # The clients of the schema registry, from npm and conda-forge. Debian's confluent-kafka is too old.
 clients=$here/target/registry-clients

@@ -13,7 +13,7 @@
 
   <properties>
     <!-- The tests on whole brokers mostly wait. -->
-    <forkCount>2</forkCount>
+    <forkCount>3</forkCount>
   </properties>
 
   <dependencies>

@@ -51,6 +51,7 @@ class BadInputIT {
     }
 
     @Test
+    @Tag("long")
     void aBrokerIdIsNotGivenTwice() throws Exception {
         try (TestCluster cluster = new TestCluster(directory)) {
             BrokerNode first = cluster.add();
@@ -77,6 +78,7 @@ class BadInputIT {
     }
 
     @Test
+    @Tag("long")
     void topicsPartitionsAndOffsetsAreChecked() throws Exception {
         try (TestCluster cluster = new TestCluster(directory)) {
             BrokerNode node = cluster.add();

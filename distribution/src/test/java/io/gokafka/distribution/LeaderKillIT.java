@@ -34,20 +34,16 @@ class LeaderKillIT {
     @TempDir
     Path directory;
 
+    /** In CI, {@code KafkaLeaderKillIT} and {@code TourIT} kill leaders with the default plugins. */
     @Test
     void everyAcknowledgedRecordIsThereOnceAndInOrder() throws Exception {
-        killLeaders("storage=rocksdb");
-    }
-
-    @Test
-    void theSameWithTheOtherStorageAndConsensus() throws Exception {
         killLeaders("storage=file", "consensus=jgroups-raft");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"storage=file", "consensus=jgroups-raft"})
+    @ValueSource(strings = {"storage=file", "consensus=jgroups-raft", "storage=rocksdb"})
     @Tag("long")
-    void theSameWithOnePluginChanged(String plugin) throws Exception {
+    void theSameWithTheOtherCombinations(String plugin) throws Exception {
         killLeaders(plugin);
     }
 

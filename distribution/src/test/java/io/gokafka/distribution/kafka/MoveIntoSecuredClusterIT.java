@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** An application without ACLs and without TLS moves into a secured cluster. */
-@Tag("ci")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 class MoveIntoSecuredClusterIT {
     @TempDir

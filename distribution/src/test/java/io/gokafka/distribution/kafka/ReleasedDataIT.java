@@ -65,9 +65,9 @@ class ReleasedDataIT {
         Image.built().secureInit(keys);
     }
 
-    /** The latest format with each plugin, and the first format. */
+    /** The latest format with each plugin. */
     @ParameterizedTest
-    @CsvSource({"FORMAT_6, rocksdb, jgroups", "FORMAT_6, file, jgroups-raft", "FORMAT_1, file, jgroups"})
+    @CsvSource({"FORMAT_6, rocksdb, jgroups", "FORMAT_6, file, jgroups-raft"})
     void allStateIsThereAndWorkGoesOn(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);
     }
@@ -75,6 +75,7 @@ class ReleasedDataIT {
     @ParameterizedTest
     @Tag("long")
     @CsvSource({
+        "FORMAT_1, file, jgroups",
         "FORMAT_1, rocksdb, jgroups",
         "FORMAT_2, file, jgroups",
         "FORMAT_2, rocksdb, jgroups",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("long")
 class SecureFolderTest {
     /** One story, because each certificate starts a keytool. */
     @Test

@@ -68,6 +68,7 @@ class OpeningCheckTest {
     }
 
     @Test
+    @Tag("long")
     void aWriteAheadLogMayBeTornWithAnyType() throws IOException {
         for (int type = 0; type < 256; type++) {
             World.copy(directory, copy);

@@ -85,6 +85,7 @@ public abstract class PowerLossContract {
 
     /** Short lives, each of which is ended at every single step: before and after each write, sync and change of names. */
     @Test
+    @Tag("long")
     public void noStepOfAShortLifeIsOneToBeKilledAt() throws IOException {
         endAtEveryStep(this::newRun, OPERATIONS_OF_A_SHORT_LIFE);
     }

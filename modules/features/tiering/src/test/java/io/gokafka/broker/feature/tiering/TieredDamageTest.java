@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tiered objects that are missing or damaged. */
-@Tag("ci")
+@Tag("long")
 final class TieredDamageTest extends TieringFixture {
     @Test
     void aMissingOrDamagedObjectIsNamedAndResetsNoReader() throws IOException {
