@@ -100,8 +100,12 @@ part_attacks() {
 }
 
 part_tls-attacks() {
-  # Production's setup under every kind of fault: TLS, logins, and the launcher's JVM options.
-  attack 2430 --duration 60s --rate 100 --brokers 3 --tls --launcher-jvm --processors 0
+  # Production's setup: TLS, logins, and the launcher's JVM options. Together, the schedules of these seeds have each kind of fault.
+  local seed run=(--duration 60s --rate 100 --tls --launcher-jvm --processors 0)
+  for seed in 10 201 1395; do
+    attack $seed "${run[@]}" --brokers 3
+  done
+  attack 2272 "${run[@]}" --brokers 5 # two brokers are down at once
 }
 
 part_ordered-queues() {
