@@ -124,6 +124,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Whether the image gets the AOT caches, the shells' completions and an archive. These take over a minute. -->
     <image.complete>false</image.complete>
+    <!-- How many image tests run at once. CI's tests are light enough for a third; the long ones would starve each other's brokers. -->
+    <image.test-threads>2</image.test-threads>
     <!-- Builds only the jars, as the linters need. -->
     <image.skip>false</image.skip>
     <!-- The profile "long" makes all repetitions instead. -->
@@ -710,6 +712,7 @@
       <id>ci</id>
       <properties>
         <excludedGroups>long</excludedGroups>
+        <image.test-threads>3</image.test-threads>
         <image.complete>true</image.complete>
       </properties>
     </profile>

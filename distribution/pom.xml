@@ -270,7 +270,7 @@
               junit.jupiter.execution.parallel.mode.classes.default = same_thread
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+              junit.jupiter.execution.parallel.config.fixed.parallelism = ${image.test-threads}
               junit.jupiter.tempdir.cleanup.mode.default = ON_SUCCESS
             </configurationParameters>
           </properties>

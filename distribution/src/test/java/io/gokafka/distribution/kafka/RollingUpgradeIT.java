@@ -44,6 +44,7 @@ class RollingUpgradeIT {
 
     @ParameterizedTest
     @Tag("long")
+    @Execution(ExecutionMode.SAME_THREAD)
     @CsvSource({
         "FORMAT_6, jgroups-raft",
         "FORMAT_5, jgroups",
