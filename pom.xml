@@ -649,9 +649,10 @@
     <profile>
       <id>lint</id>
       <properties>
-        <!-- After a failure, ".ci/run lint" overrides these two to list all other findings. -->
+        <!-- After a failure, ".ci/run lint" overrides these to list all other findings. -->
         <lint.strict>-Werror</lint.strict>
         <lint.error-prone/>
+        <lint.nullaway>ERROR</lint.nullaway>
       </properties>
       <build>
         <pluginManagement>
@@ -665,7 +666,7 @@
                   <arg>${lint.strict}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${lint.error-prone} ${error-prone.off} ${error-prone.module} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,com.beust.jcommander.Parameter,com.beust.jcommander.ParametersDelegate</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${lint.error-prone} ${error-prone.off} ${error-prone.module} -Xep:NullAway:${lint.nullaway} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,com.beust.jcommander.Parameter,com.beust.jcommander.ParametersDelegate</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

@@ -32,7 +32,8 @@ check_format() {
   cat "$log"
   while IFS= read -r file; do
     failure "$file is not formatted; ./mvnw spotless:apply fixes it" ".ci/run format"
-  done < <(sed -n 's|^\[ERROR\] \{1,\}\(src/[^ :]*\.java\)$|\1|p' "$log" | sort -u)
+  done < <(awk '/Failed to execute goal/ { module = $0; sub(/.* on project /, "", module); sub(/:.*/, "", module) }
+    NF == 2 && $2 ~ /^src\/.*\.java$/ { print module ": " $2 }' "$log" | sort -u)
   [ -s "$logs/$part.failures" ] || { [ $status = 0 ] && ! grep -q '^\[ERROR\]' "$log"; }
 }
 
@@ -75,11 +76,12 @@ compile_with_linters() {
     return
   fi
   # A finding stops its module and all that depend on it. With findings as warnings, those modules get checked and the tests can run.
-  lint_pass "$log.all" -Dlint.strict=-Xlint:-options -Dlint.error-prone=-XepAllErrorsAsWarnings || :
+  lint_pass "$log.all" -Dlint.strict=-Xlint:-options -Dlint.error-prone=-XepAllErrorsAsWarnings -Dlint.nullaway=WARN || :
   grep -hv '^\[INFO\]' "$log.all" | tail -n 200 || :
   while IFS= read -r finding; do failure "$finding" ".ci/run lint"; done < <(
     sed -n "s#^\[\(WARNING\|ERROR\)\] $PWD/\(.*\.java:\[.*\)#\2#p" "$log" "$log.all" | sort -u
   )
+  build_failures "$log.all" # what does not compile at all
   [ -s "$logs/$part.failures" ] || build_failures "$log"
   [ -s "$logs/$part.failures" ] || { tail -n 40 "$log"; return 1; }
 }

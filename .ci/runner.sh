@@ -21,7 +21,11 @@ record=$(current_record)
 has_passed() { [ -n "$record" ] && grep -qsxF -- "$1" "$record"; }
 
 remember() { # PART, or "PART: STEP"
-  if [ -n "$record" ] && [ "$record" = "$(current_record)" ] && ! has_passed "$1"; then
+  if [ -z "$record" ] || has_passed "$1"; then
+    return
+  elif [ "$record" != "$(current_record)" ]; then
+    echo "ci: the checkout has changed during the run, so this result is not recorded"
+  else
     { mkdir -p "${record%/*}" && echo "$1" >>"$record"; } || echo "ci: cannot record the result in $record"
   fi
 }
@@ -38,7 +42,7 @@ failure() { # WHAT COMMAND-THAT-REPEATS-IT
   printf '%s\t%s\n' "$1" "$2" >>"$logs/$part.failures"
 }
 
-skip_notes() { grep -E '^(attack: )?SKIPPED' "$logs/$part.log" || :; }
+skip_notes() { grep -E '^([^ ]+: )?SKIPPED' "$logs/$part.log" || :; }
 
 try_step() { # COMMAND...
   local command skips status=0
@@ -128,7 +132,7 @@ interrupt() {
   add_row interrupted $((SECONDS - began))
   [ ! -s "$logs/$part.failures" ] || failed_parts+=("$part")
   print_report
-  ! $resumes || printf '\nRun .ci/run --long again to resume.\n'
+  ! $resumes || [ -z "$record" ] || printf '\nRun .ci/run --long again to resume.\n'
   exit 130
 }
 
@@ -148,7 +152,8 @@ resume_parts() { # PART...
   if [ -n "$record" ]; then
     echo "ci: results are recorded in $record. Delete that file to run everything again"
   else
-    echo "ci: this checkout has uncommitted changes, so this run records nothing and cannot be resumed"
+    echo "ci: this checkout has uncommitted changes, so this run records nothing and cannot be resumed:"
+    git status --short | head -n 5
   fi
   run_parts "$@"
 }

@@ -55,12 +55,22 @@ final class TestSummary {
                             .collect(Collectors.joining());
         }
 
-        String reason() {
-            return (mark.getAttribute("message") + "\n" + mark.getTextContent())
-                    .strip()
+        /** A contract skips the rules that do not apply to a plugin. Any other skip means that this machine lacks something. */
+        boolean isSkippedByContract() {
+            return mark.getTextContent()
                     .lines()
-                    .findFirst()
-                    .orElse("")
+                    .map(String::strip)
+                    .filter(line -> line.startsWith("at io.gokafka."))
+                    .limit(1)
+                    .anyMatch(frame -> frame.startsWith("at io.gokafka.tck."));
+        }
+
+        /** The message on one line. */
+        String reason() {
+            String message = mark.getAttribute("message");
+            return (message.isBlank() ? mark.getTextContent().strip().lines().findFirst().orElse("") : message)
+                    .strip()
+                    .replaceAll("\\s+", " ")
                     .replaceFirst("^(org\\.opentest4j\\.TestAbortedException: )?(Assumption failed: )?", "");
         }
     }
@@ -88,7 +98,7 @@ final class TestSummary {
         }
         printSkipped(skipped);
         printFailed(failed);
-        write("failed-tests.txt", failed.stream().map(test -> test.name() + ": " + test.reason().replace('\t', ' ') + "\t" + test.command()));
+        write("failed-tests.txt", failed.stream().map(test -> test.name() + ": " + test.reason() + "\t" + test.command()));
         write(
                 "test-times.txt",
                 seconds.entrySet().stream()
@@ -102,9 +112,18 @@ final class TestSummary {
 
     private static void printSkipped(List<Outcome> skipped) {
         Map<String, Integer> counts = new TreeMap<>();
-        skipped.forEach(test -> counts.merge(test.className() + ": " + test.reason(), 1, Integer::sum));
-        System.out.println(counts.isEmpty() ? "No test was skipped." : "Skipped tests, with what they need:");
-        counts.forEach((what, count) -> System.out.printf("%5d of %s%n", count, what));
+        skipped.stream()
+                .filter(test -> !test.isSkippedByContract())
+                .forEach(test -> counts.merge(test.className() + ": " + test.reason(), 1, Integer::sum));
+        long inapplicable = skipped.stream().filter(Outcome::isSkippedByContract).count();
+        if (inapplicable > 0) {
+            System.out.println(inapplicable + " contract tests do not apply to their plugins.");
+        }
+        if (counts.isEmpty()) {
+            System.out.println("No test was skipped for lack of a program or a permission.");
+        }
+        // .ci/run looks for this prefix.
+        counts.forEach((what, count) -> System.out.printf("SKIPPED: %d of %s%n", count, what));
         if (counts.keySet().stream().anyMatch(what -> what.contains("NOT TESTED"))) {
             System.out.println("distribution/src/test/tools.sh installs the missing programs.");
         }

@@ -64,13 +64,14 @@ jobs:
         run: sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${PART:+"$PART"}
       - name: Let the upload read root's files
         if: failure()
-        run: sudo chown -R "$(id -u)" .
+        run: sudo chown -R "$(id -u)" . /tmp/junit-* || true
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-${{ matrix.part }}
           path: |
             target/ci/
+            /tmp/junit-*/**/node*.log
             **/target/surefire-reports/
             **/target/failsafe-reports/
             verification/harness/target/attack/*/*.log

@@ -49,7 +49,6 @@ class BalanceIT {
 
     /** In the end, every copy of the records is one that an empty disk has got from the other brokers. */
     @Test
-    @Tag("long")
     void emptyDisksAreFilledAgain() throws Exception {
         replaceEachDisk("consensus=jgroups");
     }

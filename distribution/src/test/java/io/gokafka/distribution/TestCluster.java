@@ -12,9 +12,11 @@ import io.gokafka.kit.process.Image;
 import io.gokafka.kit.process.Ports;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -153,16 +155,27 @@ public final class TestCluster implements AutoCloseable {
 
     /**
      * Runs a client command against this cluster, with the login of {@link #connect}. It runs in the test's JVM, which saves a JVM's start. Use
-     * {@link Image#run} to test the launcher, the image's modules, the working directory, or an offline command.
+     * {@link #launch} or {@link Image#run} to test the launcher, the image's modules, the working directory, or an offline command.
      */
     public Image.Result attempt(String... args) {
         List<BrokerNode> running = nodes.stream().filter(BrokerNode::isRunning).toList();
         if (running.size() > 1) {
             MetadataBarrier.await(running, clientConfig(), timing.catchUp);
         }
+        return InProcessCommand.run(environment(), args);
+    }
+
+    /** The output of a command that must succeed when the launcher starts it with the image's own modules. */
+    public String launch(String... args) throws IOException, InterruptedException {
+        Image.Result result = Image.built().run(Path.of("").toAbsolutePath(), environment(), args);
+        assertEquals(0, result.exit(), () -> String.join(" ", args) + ": " + result);
+        return result.out();
+    }
+
+    private Map<String, String> environment() {
         Map<String, String> environment = new HashMap<>(Map.of("GOKAFKA_BOOTSTRAP_SERVER", bootstrap()));
         login.ifPresent(file -> environment.put("GOKAFKA_COMMAND_CONFIG", file.toString()));
-        return InProcessCommand.run(environment, args);
+        return environment;
     }
 
     /** The output of a command that must succeed. */
@@ -195,6 +208,21 @@ public final class TestCluster implements AutoCloseable {
                 return !found.isEmpty();
             });
             return node(found.getFirst());
+        }
+    }
+
+    /** Closes a cluster whose directory JUnit does not manage, and deletes the directory. The brokers' logs move to the test reports. */
+    public void closeAndDelete() throws IOException {
+        close();
+        Path logs = Files.createDirectories(Path.of("target/failsafe-reports").resolve(directory.getFileName()));
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                if (directory.equals(file.getParent()) && file.toString().endsWith(".log")) {
+                    Files.move(file, logs.resolve(file.getFileName()));
+                } else {
+                    Files.delete(file);
+                }
+            }
         }
     }
 

@@ -184,7 +184,6 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("long")
     void listShowsItsNewRowsWhenOtherRowsGo(Kafka kafka) throws Exception {
         String first = Kafka.name("first");
         String second = Kafka.name("second");

@@ -329,7 +329,7 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
         public void write() throws Exception {
             create(cluster, topic, KEPT);
             assertEquals(1, register("int").version());
-            cluster.run("produce", topic, "{\"cents\":5}", "--value-schema", "latest");
+            cluster.launch("produce", topic, "{\"cents\":5}", "--value-schema", "latest");
         }
 
         @Override

@@ -49,12 +49,12 @@ class SchemaClientsIT {
                                 "{\"item\":\"tea1\",\"price\":{\"cents\":100}}",
                                 "{\"item\":\"tea2\",\"price\":{\"cents\":200},\"note\":\"hot\"}",
                                 THIRD),
-                        cluster.ok("consume", topic, "--decode")
+                        cluster.brokers()
+                                .launch("consume", topic, "--decode") // the image has each format
                                 .replace(",\"tags\":{}", "")
                                 .lines()
                                 .toList(),
                         topic);
-                if (topic.endsWith(FORMATS.getLast())) {}
             }
             for (String client : CLIENTS) {
                 // KafkaJS' client writes no message indexes, so Confluent's clients cannot read its Protobuf with any

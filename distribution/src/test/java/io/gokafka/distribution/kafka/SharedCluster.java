@@ -5,14 +5,12 @@ import io.gokafka.distribution.Timing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Three brokers that start for the first test that asks for them, and that JUnit closes at the end of the run. There is one for each timing. */
 @NullMarked
-record SharedCluster(TestCluster brokers, Path directory) implements AutoCloseable {
+record SharedCluster(TestCluster brokers) implements AutoCloseable {
     static SharedCluster of(ExtensionContext context, Timing timing) {
         return context.getRoot()
                 .getStore(ExtensionContext.Namespace.create(SharedCluster.class))
@@ -22,7 +20,7 @@ record SharedCluster(TestCluster brokers, Path directory) implements AutoCloseab
     private static SharedCluster start(Timing timing) {
         try {
             Path directory = Files.createTempDirectory("gokafka-kafka-it");
-            return new SharedCluster(TestCluster.ofThree(directory, timing, KafkaCluster.SETTINGS), directory);
+            return new SharedCluster(TestCluster.ofThree(directory, timing, KafkaCluster.SETTINGS));
         } catch (IOException e) {
             throw new AssertionError("the cluster does not start", e);
         }
@@ -30,11 +28,6 @@ record SharedCluster(TestCluster brokers, Path directory) implements AutoCloseab
 
     @Override
     public void close() throws IOException {
-        brokers.close();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        brokers.closeAndDelete();
     }
 }
