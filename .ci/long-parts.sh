@@ -101,7 +101,8 @@ part_attacks() {
 
 part_tls-attacks() {
   # Production's setup: TLS, logins, and the launcher's JVM options. Together, the schedules of these seeds have each kind of fault.
-  local seed run=(--duration 60s --rate 100 --tls --launcher-jvm --processors 0)
+  # With a fourth broker on two fast cores, the replicas have needed 95 s to become equal.
+  local seed run=(--duration 60s --rate 100 --tls --launcher-jvm --processors 0 --equal-within 4m)
   for seed in 10 201 1395; do
     attack $seed "${run[@]}" --brokers 3
   done
