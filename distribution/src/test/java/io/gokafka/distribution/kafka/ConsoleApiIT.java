@@ -274,8 +274,8 @@ class ConsoleApiIT {
         String watcher = cluster.user();
         String login = Files.writeString(
                         cluster.folder.resolve(owner + ".properties"),
-                        "security.protocol=SASL_SSL\nssl.truststore.location=secure/ca.pem\nsasl.username=" + owner
-                                + "\nsasl.password=" + SecureCluster.PASSWORD)
+                        "security.protocol=SASL_SSL\nssl.truststore.location=" + cluster.folder.resolve("ca.pem")
+                                + "\nsasl.username=" + owner + "\nsasl.password=" + SecureCluster.PASSWORD)
                 .toString();
         String file = Files.writeString(
                         cluster.directory.resolve(mails + ".yaml"),

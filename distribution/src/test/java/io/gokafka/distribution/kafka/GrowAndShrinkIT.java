@@ -9,7 +9,6 @@ import io.gokafka.distribution.TestCluster;
 import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,10 +49,12 @@ class GrowAndShrinkIT {
 
             first.start(join);
             cluster.nodes().forEach(cluster::awaitInSync);
-            for (BrokerNode leaving : List.of(second, first)) {
-                cluster.run("brokers", "remove", leaving.id());
-                Await.until(leaving::logText, Kafka.PATIENCE, () -> !leaving.isRunning());
-            }
+            // The metadata leader works on the timed-out request for a few more seconds, and may finish it first.
+            Image.Result again = cluster.attempt("brokers", "remove", second.id());
+            assertTrue(again.exit() == 0 || again.err().contains("there is no broker"), again::toString);
+            awaitRemoval(second);
+            cluster.run("brokers", "remove", first.id());
+            awaitRemoval(first);
             last.kill();
             last.start(join);
             cluster.awaitInSync(last);
@@ -61,5 +62,10 @@ class GrowAndShrinkIT {
             state.checkAndAdvance(cluster);
             assertEquals(Reading.numbers(0, 3), Reading.values(Reading.all(Kafka.of(cluster), "single", 0)));
         }
+    }
+
+    private static void awaitRemoval(BrokerNode node) {
+        Await.until(node::logText, Kafka.PATIENCE, () -> !node.isRunning());
+        assertTrue(node.logText().contains("it was removed from the cluster"), node::logText);
     }
 }
