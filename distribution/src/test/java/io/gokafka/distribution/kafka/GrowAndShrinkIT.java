@@ -48,8 +48,9 @@ class GrowAndShrinkIT {
             Kafka.of(cluster).fill("single", 0, 3);
 
             first.start(join);
-            cluster.nodes().forEach(cluster::awaitInSync);
             // The metadata leader works on the timed-out request for a few more seconds, and may finish it first.
+            cluster.awaitInSync(first);
+            cluster.awaitInSync(last);
             Image.Result again = cluster.attempt("brokers", "remove", second.id());
             assertTrue(again.exit() == 0 || again.err().contains("there is no broker"), again::toString);
             awaitRemoval(second);
