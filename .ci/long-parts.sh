@@ -110,7 +110,7 @@ part_tls-attacks() {
 }
 
 part_ordered-queues() {
-  local run=(--workload queues --ordered --brokers 3 --plain --processors 0 --faults kill-leader,kill-coordinator,isolate,pause,stop)
+  local run=(--workload queues --ordered --brokers 3 --plain --processors 0 --faults 'kill-leader,kill-coordinator,isolate,pause,stop')
   # The control comes first: a test that passes an unordered queue proves nothing.
   attack 1 "${run[@]}" --duration 10s --control
   attack 2 "${run[@]}" --duration 40s --compacted
