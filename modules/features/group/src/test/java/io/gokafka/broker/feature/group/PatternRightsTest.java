@@ -59,6 +59,21 @@ final class PatternRightsTest {
         assertEquals(List.of(0, 4), settledCounts());
     }
 
+    /** A coordinator knows as little about a member whose join was still uncommitted when the members were last checked. */
+    @Test
+    void anAclThatChangesBeforeANewCoordinatorsFirstCheckRebalances() {
+        world.topics.put("pay", 4);
+        world.denied.add("client of bob: pay");
+        join("ann");
+        join("bob");
+        assertEquals(List.of(4, 0), settledCounts());
+
+        world.failOver();
+        world.denied.clear();
+
+        assertEquals(List.of(2, 2), settledCounts());
+    }
+
     private void join(String member) {
         GroupHeartbeat.Extras pattern =
                 new GroupHeartbeat.Extras(Optional.empty(), Optional.empty(), Optional.of(".*"), Optional.empty());

@@ -66,22 +66,31 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         if (!overdue.isEmpty()) {
             changes = without(group, overdue, now);
         } else if (isOutdated(group)) {
-            GroupHeader header = presentHeader(group);
-            changes = header.partitionCounts().equals(group.header().partitionCounts())
-                            && !topics.haveMatchesChanged(group)
-                    ? List.of(new GroupRecord.Header(group.name(), Optional.of(header)))
-                    : PartialRebalance.of(
-                            group,
-                            Rebalance.of(group, group.members(), topics, now).changes());
+            changes = update(group, now);
         }
         return new Outcome<>(changes, !changes.isEmpty());
     }
 
-    /** Whether the topics or the members' rights have changed since the group's target was made, or a part of it is missing. */
+    /** Begins a new epoch only if the partitions differ, or if the members' rights lead to other targets. */
+    private List<GroupRecord> update(Group group, long now) {
+        GroupHeader header = presentHeader(group);
+        boolean samePartitions = header.partitionCounts().equals(group.header().partitionCounts());
+        if (!samePartitions || topics.mayMatchesHaveChanged(group)) {
+            Rebalance next = Rebalance.of(group, group.members(), topics, now);
+            if (!samePartitions || !next.targets().equals(group.targets())) {
+                return PartialRebalance.of(group, next.changes());
+            }
+        }
+        return header.equals(group.header())
+                ? List.of()
+                : List.of(new GroupRecord.Header(group.name(), Optional.of(header)));
+    }
+
+    /** Whether the topics or the members' rights may have changed since the group's target was made, or a part of it is missing. */
     public boolean isOutdated(Group group) {
         return group.header().isUnfinished()
                 || (!group.members().isEmpty()
-                        && (!presentHeader(group).equals(group.header()) || topics.haveMatchesChanged(group)));
+                        && (!presentHeader(group).equals(group.header()) || topics.mayMatchesHaveChanged(group)));
     }
 
     private GroupHeader presentHeader(Group group) {

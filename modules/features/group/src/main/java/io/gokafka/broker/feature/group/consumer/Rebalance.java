@@ -60,8 +60,9 @@ public record Rebalance(int epoch, Map<String, SortedSet<TopicPartition>> target
         GroupHeader header = topics.header(group, members, epoch, members.isEmpty() ? now : 0);
         SortedMap<String, SortedSet<String>> wanted = new TreeMap<>();
         members.forEach((id, member) -> wanted.put(id, topics.assignable(group, id, member.wants())));
-        wanted.forEach((id, names) -> topics.rights().assigning(group.name(), id, names));
         var targets = Assignors.assign(members, wanted, header.partitionCounts(), previous);
+        wanted.forEach((id, names) ->
+                topics.rights().assigning(group.name(), id, names, targets.getOrDefault(id, PartitionSets.NONE)));
 
         List<GroupRecord> changes = new ArrayList<>();
 

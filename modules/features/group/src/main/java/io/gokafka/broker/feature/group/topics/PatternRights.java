@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.group.topics;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
@@ -7,6 +8,7 @@ import io.gokafka.api.security.Rights;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupHeader;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
@@ -23,7 +25,7 @@ public final class PatternRights {
 
     private final Rights rights;
     private final Map<Key, RequestContext> callers = new ConcurrentHashMap<>();
-    /** A hash of each member's topics at its last assignment. Only the balance depends on the hash. */
+    /** A hash of each member's topics and of the target that was computed from them. Only the balance depends on it. */
     private final Map<Key, Integer> assignedFrom = new ConcurrentHashMap<>();
 
     public PatternRights(Rights rights) {
@@ -45,19 +47,18 @@ public final class PatternRights {
         return topic -> rights.has(caller, Right.topic(Operation.DESCRIBE, topic));
     }
 
-    /** Notes the topics from which a member's target is computed. */
-    public void assigning(String group, String member, Set<String> topics) {
+    /** Notes a member's new target, which may never be stored, and the topics that it was computed from. */
+    public void assigning(String group, String member, Set<String> topics, Set<TopicPartition> target) {
         Key key = new Key(group, member);
         if (callers.containsKey(key)) {
-            assignedFrom.put(key, topics.hashCode());
+            assignedFrom.put(key, Objects.hash(topics, target));
         }
     }
 
-    /** Whether a member's topics differ from those of its last assignment, or else from those of the first call. */
-    boolean haveChanged(String group, String member, Set<String> topics) {
+    /** False only if this leader has computed the member's target from these topics, or has not heard from the member yet. */
+    boolean mayHaveChanged(String group, String member, Set<String> topics, Set<TopicPartition> target) {
         Key key = new Key(group, member);
-        int hash = topics.hashCode();
-        return callers.containsKey(key) && assignedFrom.computeIfAbsent(key, _ -> hash) != hash;
+        return callers.containsKey(key) && !Objects.equals(assignedFrom.get(key), Objects.hash(topics, target));
     }
 
     /** Keeps only the members that pass a test of the group's name and the member's id. */

@@ -147,14 +147,14 @@ public final class Topics {
         return all;
     }
 
-    /** Whether a member with a pattern has gained or lost a topic since the group's target was computed, as by a change of ACLs. */
-    public boolean haveMatchesChanged(Group group) {
+    /** Whether a member with a pattern may have gained or lost a topic since the group's target was computed, as by a change of ACLs. */
+    public boolean mayMatchesHaveChanged(Group group) {
         return group.members().entrySet().stream()
                 .filter(each -> each.getValue().wants().pattern().isPresent())
                 .anyMatch(each -> {
                     String id = each.getKey();
                     Set<String> now = assignable(group, id, each.getValue().wants());
-                    return rights.haveChanged(group.name(), id, now)
+                    return rights.mayHaveChanged(group.name(), id, now, group.target(id))
                             || group.target(id).stream().anyMatch(partition -> !now.contains(partition.topic()));
                 });
     }
