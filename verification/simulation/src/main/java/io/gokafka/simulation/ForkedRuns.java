@@ -50,10 +50,11 @@ final class ForkedRuns implements Runs, AutoCloseable {
     }
 
     @Override
-    public Simulation.Result run(long seed) {
+    public Simulation.Result run(long seed, Engine engine) {
         try {
             commands.write(RUN);
             commands.writeLong(seed);
+            commands.writeUTF(engine.name());
             commands.flush();
             if (!answers.readBoolean()) {
                 throw new Violation(readText());
@@ -93,7 +94,7 @@ final class ForkedRuns implements Runs, AutoCloseable {
                 (Runs) ((Supplier<?>) Class.forName(args[0]).getField(args[1]).get(null)).get();
         for (int command = in.read(); command >= 0; command = in.read()) {
             if (command == RUN) {
-                answer(runs, in.readLong(), out);
+                answer(runs, in.readLong(), Engine.valueOf(in.readUTF()), out);
             } else {
                 writeText(runs.trace(), out);
             }
@@ -101,9 +102,9 @@ final class ForkedRuns implements Runs, AutoCloseable {
         }
     }
 
-    private static void answer(Runs runs, long seed, DataOutputStream out) throws IOException {
+    private static void answer(Runs runs, long seed, Engine engine, DataOutputStream out) throws IOException {
         try {
-            Simulation.Result result = runs.run(seed);
+            Simulation.Result result = runs.run(seed, engine);
             out.writeBoolean(true);
             out.writeLong(result.hash());
             out.writeLong(result.events());

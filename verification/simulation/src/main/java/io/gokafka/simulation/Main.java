@@ -15,6 +15,7 @@ public final class Main {
               --seeds N        how many seeds to run (1000)
               --first SEED     the first seed (1)
               --threads N      how many seeds run at a time, each in a process of its own (1)
+              --consensus NAME jgroups-raft or builtin; without it, seeds 1 and 2 run the first, 3 and 4 the second, and so on
               --one-partition  simulates one partition with its Raft group instead of whole brokers
               --first-starts   simulates first starts and lost disks, without an operator's command
               --mistakes       simulates cloned, old, unmounted, swapped and stalled disks
@@ -34,6 +35,7 @@ public final class Main {
             "seeds",
             "first",
             "threads",
+            "consensus",
             "one-partition",
             "first-starts",
             "mistakes",
@@ -109,7 +111,11 @@ public final class Main {
         try {
             long variants =
                     Stream.of("large", "control").filter(options::containsKey).count();
-            if (!OPTIONS.containsAll(options.keySet()) || variants > (options.containsKey("ordered") ? 1 : 0)) {
+            boolean isEngineKnown =
+                    Engine.named(options.getOrDefault("consensus", "builtin")).isPresent();
+            if (!OPTIONS.containsAll(options.keySet())
+                    || !isEngineKnown
+                    || variants > (options.containsKey("ordered") ? 1 : 0)) {
                 System.out.print(USAGE);
                 System.exit(options.containsKey("help") ? 0 : 2);
             }
@@ -187,7 +193,9 @@ public final class Main {
     private void work(Runs runs) {
         for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
             try {
-                events.addAndGet(runs.run(seed).events());
+                Engine engine =
+                        Engine.named(options.getOrDefault("consensus", "")).orElse(Engine.of(seed));
+                events.addAndGet(runs.run(seed, engine).events());
                 if (options.containsKey("trace")) {
                     System.out.println(runs.trace());
                 }

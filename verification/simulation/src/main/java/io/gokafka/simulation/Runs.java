@@ -1,5 +1,6 @@
 package io.gokafka.simulation;
 
+import io.gokafka.consensus.jgroups.stack.RpcHeader;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.loader.SimulationLoader;
 import java.util.Set;
@@ -8,11 +9,16 @@ import java.util.stream.Stream;
 /** Runs seeds of one kind of simulation, one after the other. For one platform thread. */
 public interface Runs {
     /**
-     * Runs a seed to its end. The same seed is the same run.
+     * Runs a seed to its end. The same seed and engine give the same run.
      *
      * @throws Violation when a rule was broken; the message names the seed
      */
-    Simulation.Result run(long seed);
+    Simulation.Result run(long seed, Engine engine);
+
+    /** Runs a seed with {@linkplain Engine#of its own engine}, so that any four seeds in a row cover both engines. */
+    default Simulation.Result run(long seed) {
+        return run(seed, Engine.of(seed));
+    }
 
     /** The last events of the last run, for a reader. */
     String trace();
@@ -23,8 +29,8 @@ public interface Runs {
             private Simulation last = new Simulation(0);
 
             @Override
-            public Simulation.Result run(long seed) {
-                last = new Simulation(seed);
+            public Simulation.Result run(long seed, Engine engine) {
+                last = new Simulation(seed, engine);
                 return last.run();
             }
 
@@ -100,6 +106,8 @@ public interface Runs {
                 Runs.class.getName(),
                 Simulation.Result.class.getName(),
                 Violation.class.getName(),
+                Engine.class.getName(),
+                RpcHeader.class.getName(), // JGroups registers it once for each JVM
                 QueueMode.class.getName()));
         try {
             return loader.loadClass("io.gokafka.simulation.cluster." + simpleName)

@@ -42,8 +42,13 @@ public final class Simulation {
 
     /** A run that has not begun. */
     public Simulation(long seed) {
+        this(seed, Engine.of(seed));
+    }
+
+    /** The same with a chosen engine. */
+    public Simulation(long seed, Engine engine) {
         this.seed = seed;
-        world = new World(seed, CLIENTS);
+        world = new World(seed, engine, CLIENTS);
         scheduler = world.scheduler();
     }
 

@@ -22,7 +22,7 @@ class ForkedRunsTest {
                 private int count;
 
                 @Override
-                public Simulation.Result run(long seed) {
+                public Simulation.Result run(long seed, Engine engine) {
                     if (++count == 1) {
                         throw new Violation("seed " + seed + " has lost a record");
                     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 @Tag("repeated")
 class SimulationTest {
-    private static final int SEEDS = Integer.getInteger("gokafka.simulation.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("gokafka.simulation.seeds", 400);
     private static final long FIRST = Long.getLong("gokafka.simulation.first", 1);
 
     @Test
@@ -30,7 +30,7 @@ class SimulationTest {
     @Test
     void seedsThatOnceFoundSomethingHoldNow() {
         for (long seed : new long[] {4_841, 11_158, 20_608}) {
-            assertTrue(new Simulation(seed).run().committed() > 0);
+            assertTrue(new Simulation(seed, Engine.BUILTIN).run().committed() > 0);
         }
     }
 
@@ -50,7 +50,7 @@ class SimulationTest {
     @Test
     void nothingIsWaitedForInRealTime() {
         long before = waits();
-        assertTrue(new Simulation(210).run().committed() > 0, "a reader is ahead of a leader there");
+        assertTrue(new Simulation(210, Engine.BUILTIN).run().committed() > 0, "a reader is ahead of a leader there");
         assertEquals(before, waits());
     }
 

@@ -9,11 +9,8 @@ import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.consensus.jgroups.stack.ChannelConsensus;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
-import io.gokafka.raft.replica.AnswerTimes;
-import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.GroupLoop;
 import io.gokafka.raft.replica.RaftReplica;
-import io.gokafka.raft.replica.ReplicaOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,39 +20,17 @@ import java.util.concurrent.ConcurrentHashMap;
 final class JGroupsConsensus extends ChannelConsensus {
     private static final Duration LEADER_SILENCE = Duration.ofSeconds(20);
 
-    private final ConsensusContext context;
-    private final JGroupsSettings settings;
-    private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
-    private final AnswerTimes answerTimes = new AnswerTimes();
     private final Map<LogId, RaftReplica> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     JGroupsConsensus(ConsensusContext context, JGroupsSettings settings, MainChannel channel) {
-        super(context.self(), channel);
-        this.context = context;
-        this.settings = settings;
+        super(context, settings.raft(), channel);
         housekeep(groups.values(), (group, checkLeader) -> group.housekeep(checkLeader, LEADER_SILENCE));
     }
 
     @Override
     public ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener listener) {
         GroupLoop loop = nextLoop();
-        ReplicaOptions env = new ReplicaOptions(
-                context.self(),
-                spec,
-                store,
-                listener,
-                context.durability(),
-                settings.raft(),
-                timers,
-                loop,
-                loop::sync,
-                executor,
-                catchUp,
-                channel.electionRate(),
-                throttle,
-                answerTimes,
-                channel.monitor());
         GroupLink link;
         synchronized (groups) {
             if (closed || groups.containsKey(spec.id())) {
@@ -64,7 +39,7 @@ final class JGroupsConsensus extends ChannelConsensus {
                                 + (closed ? " cannot be opened any more: consensus is closed" : " is open already"),
                         null);
             }
-            link = new GroupLink(env, loop::send, () -> groups.remove(spec.id()));
+            link = new GroupLink(options(spec, store, listener, loop), loop::send, () -> groups.remove(spec.id()));
             groups.put(spec.id(), link.replica());
         }
         var _ = channel.joined().thenRun(() -> link.connect(channel));

@@ -1,7 +1,6 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -13,12 +12,6 @@ import java.util.concurrent.TimeUnit;
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 public final class AnswerTimes {
-    /** A follower that commits do not need gets its entries once in each period of this length. */
-    public static final Duration SPARE_PERIOD = Duration.ofMillis(50);
-
-    /** Such a follower also gets its entries when so many bytes have gathered. */
-    public static final int SPARE_BYTES = 512 << 10;
-
     /** A new sample has the weight {@code 1 / SMOOTHING} in the average. */
     private static final int SMOOTHING = 8;
 

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -25,11 +26,12 @@ public final class CatchUpBudget {
 
     private static final class Peer {
         private final Deque<Share> waiting = new ArrayDeque<>();
+        private final AtomicLong held = new AtomicLong();
         private long taken;
     }
 
     /** The reservation for one message. */
-    final class Share {
+    public final class Share {
         private final Peer peer;
         private final Consumer<Share> onGranted;
         private int bytes;
@@ -42,7 +44,7 @@ public final class CatchUpBudget {
         }
 
         /** Corrects the reservation to the message's actual size. */
-        void resize(int actual) {
+        public void resize(int actual) {
             synchronized (peer) {
                 if (granted) {
                     peer.taken += actual - bytes;
@@ -53,7 +55,7 @@ public final class CatchUpBudget {
         }
 
         /** Releases the reservation: the message has arrived, or will not be sent. May be called before the grant, and more than once. */
-        void giveBack() {
+        public void giveBack() {
             synchronized (peer) {
                 peer.waiting.remove(this);
                 peer.taken -= granted ? bytes : 0;
@@ -79,8 +81,8 @@ public final class CatchUpBudget {
         return Math.min(heapBytes / 4, Math.max(4 << 20, (heapBytes - (64 << 20)) / 3));
     }
 
-    /** @param mostCached the limit in bytes for the {@link TailCache}s of all groups; uncommitted entries have a limit of the same size */
-    CatchUpBudget(int size, long mostCached) {
+    /** @param mostCached the limit in bytes for the entries that all groups keep for followers; uncommitted entries have a limit of the same size */
+    public CatchUpBudget(int size, long mostCached) {
         this.size = size;
         this.inFlight = MemoryAccount.HEAP.separate("uncommitted", mostCached);
         this.cached = MemoryAccount.HEAP.pooled("follower-cache", mostCached);
@@ -89,6 +91,21 @@ public final class CatchUpBudget {
     /** Counts the growth of a {@link TailCache}; negative when the cache shrinks. */
     void cached(long bytes) {
         cached.add(bytes);
+    }
+
+    /** Counts new entries that stay in memory until a follower acknowledges them; negative when they are released. */
+    public void holdFor(BrokerId follower, long bytes) {
+        peer(follower).held.addAndGet(bytes);
+        cached.add(bytes);
+    }
+
+    /** Whether memory is short and this follower holds more than its part, so that it has to be fed from the disk. */
+    public boolean holdsTooMuchFor(BrokerId follower) {
+        return peer(follower).held.get() > size && cachesTooMuch();
+    }
+
+    private Peer peer(BrokerId broker) {
+        return peers.computeIfAbsent(broker, _ -> new Peer());
     }
 
     /** Counts the growth of the uncommitted bytes; negative when they shrink. */
@@ -111,8 +128,8 @@ public final class CatchUpBudget {
      *
      * @param onGranted runs on the thread that grants the reservation, and must be short
      */
-    Share ask(BrokerId to, int bytes, Consumer<Share> onGranted) {
-        Peer peer = peers.computeIfAbsent(to, _ -> new Peer());
+    public Share ask(BrokerId to, int bytes, Consumer<Share> onGranted) {
+        Peer peer = peer(to);
         Share share = new Share(peer, bytes, onGranted);
         synchronized (peer) {
             peer.waiting.addLast(share);

@@ -167,12 +167,8 @@ record GroupContext(
         return isVoter() && !isLeftBehind() && (options.spec().mayBeNew().getAsBoolean() || !termState.blank());
     }
 
-    /**
-     * Whether an unclean election happened after the log's last term, according to the broker or to this replica's term. Replicas without an entry of
-     * that election's leader must not elect a second leader.
-     */
     boolean isLeftBehind() {
-        long heardOf = Math.max(termState.term(), options.spec().lastTerm().getAsLong());
-        return UncleanElection.isBetween(logState.end().term(), heardOf);
+        return UncleanElection.isLeftBehind(
+                options.spec(), termState.term(), logState.end().term());
     }
 }

@@ -28,7 +28,7 @@ public final class GroupLoop implements Executor {
     static final Duration LONGEST_ROUND = Duration.ofMillis(10);
 
     /** New work notices a long round. Without new work, a timer looks this often. That timer shares its wake-up with the spare followers. */
-    static final Duration WATCH_PERIOD = AnswerTimes.SPARE_PERIOD;
+    static final Duration WATCH_PERIOD = SpareFollowers.PERIOD;
 
     /** A round also runs up to this many tasks that arrive after its start, because a request's partitions arrive one by one. */
     static final int LATE_TASKS = 64;

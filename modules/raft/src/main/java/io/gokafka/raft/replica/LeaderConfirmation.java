@@ -38,6 +38,13 @@ final class LeaderConfirmation {
         return Quorum.isBlocking(context.logState().voters(), answered(blank.joinedSeq()));
     }
 
+    /** Whether a majority waits for a confirmation that only they could give. Such a leader never commits, and would block a recovery. */
+    boolean isImpossible() {
+        return Quorum.isMajority(
+                context.logState().voters(),
+                voter -> others.stream().anyMatch(p -> p.replica().equals(voter) && p.awaitsGoal()));
+    }
+
     private Predicate<BrokerId> answered(long seq) {
         return voter -> voter.equals(context.self())
                 || others.stream().anyMatch(p -> p.replica().equals(voter) && hasAnswered(p, seq));

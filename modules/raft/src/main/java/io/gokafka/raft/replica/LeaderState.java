@@ -23,6 +23,7 @@ final class LeaderState {
     private static final long BARRIER_NANOS = 5_000_000_000L;
 
     private final GroupContext context;
+    private final RoleChanges roles;
     private final LogState logState;
     private final Proposals proposals;
     private final long term;
@@ -31,17 +32,18 @@ final class LeaderState {
     private final Map<BrokerId, Progress> others = new ConcurrentHashMap<>();
     private final List<Barrier> barriers = new ArrayList<>();
     private final LeaderConfirmation confirmation;
-    private final SpareFollowers spares;
+    private final FollowerPacing pacing;
 
     /** Begins a term with its first entry. */
     LeaderState(GroupContext context, RoleChanges roles, long term, List<BrokerId> voters) {
         this.context = context;
+        this.roles = roles;
         this.logState = context.logState();
         this.proposals = context.proposals();
         this.term = term;
         this.replicator = new Replicator(context, roles, term, others);
         this.confirmation = new LeaderConfirmation(context, replicator, others.values());
-        this.spares = new SpareFollowers(context, replicator, others.values(), this::feed);
+        this.pacing = new FollowerPacing(context, replicator, others.values(), this::feed);
         RecordBatch first = VotersValue.toBatch(voters, !voters.equals(logState.voters()), context.wallMillis());
         termStart = logState.lastIndex() + 1;
         append(List.of(first));
@@ -147,7 +149,11 @@ final class LeaderState {
      */
     long commitToShow(Progress to) {
         long commit = commitToShow();
-        return commit == 0 || to.voting() || confirmation.isEnoughFor(to) ? commit : 0;
+        if (commit == 0 || !(to.voting() || confirmation.isEnoughFor(to))) {
+            return 0;
+        }
+        to.toldGoal();
+        return commit;
     }
 
     /** Appends the queued proposals if {@code takeNew}, sends entries, requests a sync, and advances the commit index. */
@@ -156,7 +162,7 @@ final class LeaderState {
             appendQueued();
         }
         if (takeNew) {
-            spares.feedNeeded();
+            pacing.feedNeeded();
         } else {
             others.values().forEach(this::feed); // a successor needs the whole log
         }
@@ -203,12 +209,15 @@ final class LeaderState {
             throw new InvariantBroken(from + " says that it has index " + ack.match()
                     + " of this leader's log, which ends at " + logState.lastIndex());
         }
-        spares.acknowledges(progress, ack.match());
+        pacing.acknowledges(progress, ack.match());
         progress.acked(ack.seq(), ack.match(), ack.voting(), context.now());
         if (!ack.voting()) {
             confirmation.askOnce(progress, commitToShow());
         }
         completeBarriers();
+        if (!ack.voting() && confirmation.isImpossible()) {
+            roles.stepDown("a majority of the voters have lost their disks");
+        }
     }
 
     void onNack(BrokerId from, RaftMessage.AppendNack nack) {
@@ -241,7 +250,7 @@ final class LeaderState {
         if (context.commitTo(commit)) {
             proposals.committedUpTo(commit);
             completeBarriers();
-            spares.feedNeeded();
+            pacing.feedNeeded();
         }
         long everywhere = logState.commit();
         for (Progress progress : others.values()) {
@@ -296,7 +305,7 @@ final class LeaderState {
             if (progress.isOverdue(context.now())) {
                 progress.probeFrom(progress.mode() == Progress.Mode.STREAM ? progress.match() + 1 : progress.next());
             }
-            if (!spares.holds(progress)) {
+            if (!pacing.holds(progress)) {
                 feed(progress);
                 replicator.tellCommit(progress, commitToShow(progress));
             }

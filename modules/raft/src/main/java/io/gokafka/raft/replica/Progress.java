@@ -6,7 +6,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** A leader's replication state for one other replica. For the group's thread, except {@link #match}. */
-final class Progress {
+final class Progress implements SpareFollowers.Follower {
     /** How the leader sends to the replica. */
     enum Mode {
         /** The leader searches for the index at which the logs match, with one small message at a time. */
@@ -37,6 +37,7 @@ final class Progress {
     private volatile long match;
     private long inFlightBytes;
     private boolean voting;
+    private boolean hasGoal;
     private boolean awaiting;
     /** The replica has accepted no entry since the probe. Its disk may be full, so the leader sends one message at a time. */
     private boolean cautious;
@@ -59,7 +60,8 @@ final class Progress {
         this.entriesSentAt = now;
     }
 
-    BrokerId replica() {
+    @Override
+    public BrokerId replica() {
         return replica;
     }
 
@@ -84,6 +86,16 @@ final class Progress {
 
     boolean voting() {
         return voting;
+    }
+
+    /** The replica is told the commit index, which a blank replica takes as its goal. */
+    void toldGoal() {
+        hasGoal = true;
+    }
+
+    /** Whether the replica has answered as blank, and cannot count again until the leader is confirmed. */
+    boolean awaitsGoal() {
+        return ackedSeq > 0 && !voting && !hasGoal;
     }
 
     /** The sequence number of the latest message that the replica has acknowledged. */
@@ -191,7 +203,8 @@ final class Progress {
     }
 
     /** How long the oldest entries in flight have been unacknowledged; 0 when none are in flight. */
-    long unansweredNanos(long now) {
+    @Override
+    public long unansweredNanos(long now) {
         return inFlight.isEmpty() ? 0 : now - inFlight.getFirst().at();
     }
 

@@ -127,8 +127,8 @@ public final class RaftReplica implements ReplicaGroup {
         Published now = published;
         boolean leads = now.role() instanceof Role.Leader;
         if (leads
-                && UncleanElection.isBetween(
-                        now.role().term(), options.spec().lastTerm().getAsLong())) {
+                && UncleanElection.isLeftBehind(
+                        options.spec(), now.role().term(), now.role().term())) {
             mailbox.post(group::stepDownIfLeftBehind);
         } else if (leads
                 && options.settings().rebalanceLeaders()

@@ -1,142 +1,118 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.consensus.Durability;
+import io.gokafka.raft.rules.Quorum;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
- * Decides which followers get their entries later, and many at once. A commit needs only a majority, so only the followers with the shortest
- * {@link AnswerTimes} get each entry at once. The other followers are spare. A spare follower gets its entries at the end of the
- * {@link #PERIOD}, or when {@link #MOST_BYTES} have gathered. All groups of a broker have the same periods, so their entries share one
- * packet, one sync and one answer.
+ * Decides which followers get their entries later, in one message. A commit needs only a majority, so only the followers with the shortest
+ * {@link AnswerTimes} get each entry at once. The others are spare: they get their entries at the end of the {@link #PERIOD}, or when
+ * {@link #MAX_BYTES} have gathered. All groups of a broker have the same periods, so their entries share one packet, one fsync and one answer.
  *
- * <p>A follower that stalls delays a commit until the end of the period. A spare follower then takes its place.
+ * <p>A follower that stalls delays a commit until the end of the period, when a spare follower takes its place.
  *
- * <p>For the group's thread.
+ * <p><b>Threading.</b> For the group's thread.
+ *
+ * @param <F> the engine's state for one follower
  */
-final class SpareFollowers {
-    static final Duration PERIOD = AnswerTimes.SPARE_PERIOD;
+public final class SpareFollowers<F extends SpareFollowers.Follower> {
+    static final Duration PERIOD = Duration.ofMillis(50);
+    private static final int MAX_BYTES = 512 << 10;
 
-    private static final int MOST_BYTES = AnswerTimes.SPARE_BYTES;
+    /** A follower as its leader sees it. */
+    public interface Follower {
+        /** The follower's broker. */
+        BrokerId replica();
 
-    private final GroupContext context;
-    private final Replicator replicator;
-    private final Collection<Progress> followers;
-    private final Consumer<Progress> feed;
+        /** The age of the oldest unanswered message in nanoseconds; 0 when there is none. */
+        long unansweredNanos(long now);
+    }
+
+    /** The leader of a consensus engine. */
+    public interface Leader<F> {
+        /** The voters in force. */
+        List<BrokerId> voters();
+
+        /** Whether the follower's acknowledgements count for commits. */
+        boolean counts(F follower);
+
+        /** Whether the follower's next entries need no read from the log. */
+        boolean isFedFromMemory(F follower);
+
+        /** Sends the entries that have gathered for a follower. */
+        void sendGathered(F follower);
+
+        /** Runs a task on the group's thread after a delay. */
+        void after(Duration delay, Runnable task);
+    }
+
+    private final ReplicaOptions options;
     private final AnswerTimes times;
-    private final SendPeriods periods;
+    private final Collection<F> followers;
+    private final Leader<F> leader;
     private boolean isTimed;
-    /** The index whose sync in the leader's own log is being timed; 0 for none. */
-    private long syncGoal;
 
-    private long syncSince;
-
-    /**
-     * @param followers a live view
-     * @param feed sends a follower its entries
-     */
-    SpareFollowers(
-            GroupContext context, Replicator replicator, Collection<Progress> followers, Consumer<Progress> feed) {
-        this.context = context;
-        this.replicator = replicator;
+    /** @param followers a live view */
+    public SpareFollowers(ReplicaOptions options, Collection<F> followers, Leader<F> leader) {
+        this.options = options;
+        this.times = options.answerTimes();
         this.followers = followers;
-        this.feed = feed;
-        this.periods = new SendPeriods(context);
-        this.times = context.options().answerTimes();
+        this.leader = leader;
     }
 
-    /** Feeds the followers that cannot wait. The other followers are fed at the end of the period. */
-    void feedNeeded() {
-        timeOwnSync();
-        for (Progress follower : followers) {
-            if (!holds(follower)) {
-                feed.accept(follower);
-            }
-        }
+    /** Whether so many unsent bytes could wait at all. They stay within the window, and so in memory. */
+    public boolean mayGather(F follower, long bytes) {
+        return bytes < Math.min(MAX_BYTES, options.settings().window() / 2)
+                && leader.counts(follower)
+                && !options.spec().promptCommits()
+                && !options.listener().waitsForMoreThanMajority();
     }
 
-    /** Whether a follower's entries may wait. If so, the group runs again in time. */
-    boolean holds(Progress follower) {
-        long unsent = replicator.cachedFrom(follower.next());
-        if (!mayGather(follower, unsent)) {
-            return false;
-        }
+    /** Returns whether the follower is spare. If so, its entries are sent at the end of the period. */
+    public boolean holdIfSpare(F follower) {
         if (!isSpare(follower)) {
-            return periods.holds(follower, unsent);
+            return false;
         }
         if (!isTimed) {
             isTimed = true;
-            context.ticker().atEndOf(PERIOD, this::endPeriod);
+            leader.after(PERIOD.minusNanos(Math.floorMod(now(), PERIOD.toNanos())), this::endPeriod);
         }
         return true;
     }
 
-    /** Records a follower's answer time. Call this before {@link Progress#acked}. */
-    void acknowledges(Progress follower, long match) {
-        if (match > follower.match() && follower.hasEntriesInFlight()) {
-            times.add(follower.replica(), follower.unansweredNanos(context.now()));
+    /** Whether the replicas that are preferred to a follower are a majority. A leader with a slow disk is not among them. */
+    private boolean isSpare(F follower) {
+        List<BrokerId> voters = leader.voters();
+        BrokerId self = options.self();
+        int preferred = voters.contains(self) && times.prefers(self, follower.replica(), self) ? 1 : 0;
+        for (F other : followers) {
+            if (times.prefers(other.replica(), follower.replica(), self) && keepsUp(other)) {
+                preferred++;
+            }
         }
+        return preferred >= Quorum.size(voters);
     }
 
-    private void timeOwnSync() {
-        LogState log = context.logState();
-        if (syncGoal > 0 && log.durable() >= syncGoal) {
-            times.add(context.self(), context.now() - syncSince);
-            syncGoal = 0;
-        }
-        if (syncGoal == 0
-                && log.durable() < log.lastIndex()
-                && context.options().durability() == Durability.SYNC) {
-            syncGoal = log.lastIndex();
-            syncSince = context.now();
-        }
+    private boolean keepsUp(F follower) {
+        return leader.counts(follower)
+                && leader.isFedFromMemory(follower)
+                && follower.unansweredNanos(now()) < PERIOD.toNanos();
     }
 
     private void endPeriod() {
         isTimed = false;
-        for (Progress follower : followers) {
-            long unanswered = follower.unansweredNanos(context.now());
+        for (F follower : followers) {
+            long unanswered = follower.unansweredNanos(now());
             if (unanswered > times.of(follower.replica())) {
                 times.add(follower.replica(), unanswered); // a broker that has stalled gives no other sample
             }
-            feed.accept(follower);
+            leader.sendGathered(follower);
         }
     }
 
-    private boolean mayGather(Progress follower, long unsent) {
-        // Within the window, so that the entries stay in memory.
-        return unsent > 0
-                && unsent < Math.min(MOST_BYTES, context.settings().window() / 2)
-                && counts(follower)
-                && !context.options().spec().promptCommits()
-                && !context.options().listener().waitsForMoreThanMajority();
-    }
-
-    /** Whether the replicas that are preferred to a follower are a majority. A leader with a slow disk is not among them. */
-    private boolean isSpare(Progress follower) {
-        List<BrokerId> voters = context.logState().voters();
-        BrokerId self = context.self();
-        int before = voters.contains(self) && times.prefers(self, follower.replica(), self) ? 1 : 0;
-        for (Progress other : followers) {
-            if (times.prefers(other.replica(), follower.replica(), self) && counts(other) && keepsUp(other)) {
-                before++;
-            }
-        }
-        return before > voters.size() / 2;
-    }
-
-    private boolean keepsUp(Progress follower) {
-        boolean isFedFromMemory =
-                follower.next() > context.logState().lastIndex() || replicator.cachedFrom(follower.next()) > 0;
-        return isFedFromMemory && follower.unansweredNanos(context.now()) < PERIOD.toNanos();
-    }
-
-    private boolean counts(Progress follower) {
-        return follower.mode() == Progress.Mode.STREAM
-                && follower.voting()
-                && context.logState().voters().contains(follower.replica());
+    private long now() {
+        return options.timers().nanos();
     }
 }

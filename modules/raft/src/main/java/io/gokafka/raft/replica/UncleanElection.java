@@ -66,9 +66,16 @@ public final class UncleanElection {
     /** How many terms are skipped. More than the elections that this replica can have missed, so that no term of a lost replica is used again. */
     private static final long UNKNOWN_TERMS = 1 << 16;
 
-    /** Whether an unclean election happened after term {@code before}, up to and including {@code term}. */
-    static boolean isBetween(long before, long term) {
-        return ReplicaGroup.wasLedAloneBetween(before, term);
+    /**
+     * Whether an unclean election happened after a log's last term. A replica without an entry of that election's leader must not lead, or help
+     * to elect a second leader.
+     *
+     * @param term the replica's current term
+     * @param lastTerm the term of the replica's last entry
+     */
+    public static boolean isLeftBehind(GroupSpec spec, long term, long lastTerm) {
+        return ReplicaGroup.wasLedAloneBetween(
+                lastTerm, Math.max(term, spec.lastTerm().getAsLong()));
     }
 
     /**
@@ -81,7 +88,7 @@ public final class UncleanElection {
     public static RuntimeException diverged(long index, long term, long lastTerm, long commit) {
         String what = "the log of the leader of term " + term + " differs at index " + index
                 + " from this replica's, which is committed up to " + commit;
-        return isBetween(lastTerm, term)
+        return ReplicaGroup.wasLedAloneBetween(lastTerm, term)
                 ? new ConsensusException.Diverged(what + ": the group has gone on without it")
                 : new InvariantBroken(what
                         + ": other replicas have lost what was committed; this one stops. To follow the others and keep this log,"

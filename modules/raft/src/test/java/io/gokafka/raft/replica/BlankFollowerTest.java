@@ -70,6 +70,17 @@ class BlankFollowerTest {
         assertTrue(isToldTheCommit(bench));
     }
 
+    @Test
+    void aLeaderResignsWhenOnlyBlankFollowersCouldConfirmIt() {
+        Bench bench = leading(Map.of(ME, "me", B, "b, wiped", C, "c, wiped"));
+        answers(bench, B, false);
+        assertTrue(bench.replica().leads());
+
+        answers(bench, C, false);
+
+        assertFalse(bench.replica().leads());
+    }
+
     /** Of two, the leader alone is one of every majority. */
     @Test
     void ofTwoVotersItCountsAgainOnceItHasWhatIsCommitted() {

@@ -1,5 +1,6 @@
 package io.gokafka.simulation.cluster;
 
+import io.gokafka.simulation.Engine;
 import io.gokafka.simulation.Runs;
 import io.gokafka.simulation.Simulation;
 import io.gokafka.simulation.invariant.Violation;
@@ -45,17 +46,17 @@ abstract class BrokersRun implements Runs {
     abstract Plan plan(Cluster cluster);
 
     @Override
-    public final Simulation.Result run(long seed) {
+    public final Simulation.Result run(long seed, Engine engine) {
         EventLoop loop = EventLoop.begin(seed);
         story = loop.story()::toString;
         Scenario scenario = scenario(loop.scheduler());
-        Cluster cluster = new Cluster(scenario, newFolder(), new SimulatedProcess(loop, "operator"));
+        Cluster cluster = new Cluster(scenario, engine, newFolder(), new SimulatedProcess(loop, "operator"));
         Plan plan = plan(cluster);
         try {
             loop.run(cluster.operator(), plan.script());
         } catch (Violation | RuntimeException e) {
             throw new Violation(
-                    "seed " + seed + ": " + e.getMessage() + '\n' + scenario
+                    "seed " + seed + ": " + e.getMessage() + '\n' + engine + ", " + scenario
                             + plan.state().get(),
                     e);
         } finally {

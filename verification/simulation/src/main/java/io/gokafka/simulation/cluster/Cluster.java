@@ -3,6 +3,7 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.simulation.Engine;
 import io.gokafka.simulation.kafka.Connection;
 import io.gokafka.simulation.kafka.Dialer;
 import io.gokafka.simulation.runtime.EventLoop;
@@ -32,18 +33,21 @@ final class Cluster {
 
     private final List<Machine> machines = new ArrayList<>();
     private final Scenario scenario;
+    private final Engine engine;
     private final Path folder;
     private final SimulatedProcess operator;
     private final Map<ApiKeys, CompletableFuture<Machine>> nextRequests = new HashMap<>();
     private Consumer<ConsensusContext> onConsensusStart = _ -> {};
     private int nextNode = OPERATOR + 1;
     private int clientPorts;
+    private long starts;
     private int heldRequestsPerMille;
     private final SimulatedSource source = new SimulatedSource(chance);
     private final SimulatedBucket bucket = new SimulatedBucket(chance);
 
-    Cluster(Scenario scenario, Path folder, SimulatedProcess operator) {
+    Cluster(Scenario scenario, Engine engine, Path folder, SimulatedProcess operator) {
         this.scenario = scenario;
+        this.engine = engine;
         this.folder = folder;
         this.operator = operator;
         for (int node = 0; node < MACHINES; node++) {
@@ -157,6 +161,15 @@ final class Cluster {
 
     Scenario scenario() {
         return scenario;
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    /** A number that tells one start of a broker from all others. */
+    long nextStart() {
+        return ++starts;
     }
 
     /** Where the data directories are. */

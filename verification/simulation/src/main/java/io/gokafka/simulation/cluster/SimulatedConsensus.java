@@ -15,22 +15,18 @@ import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.health.PeerMonitor;
-import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.GroupLoop;
-import io.gokafka.raft.replica.GroupTransport;
-import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.replica.Timers;
+import io.gokafka.simulation.engine.SimulatedReplica;
+import io.gokafka.simulation.engine.SimulatedReplica.Packet;
 import io.gokafka.simulation.runtime.Story;
-import io.gokafka.simulation.world.GroupViews;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** One broker's Raft groups on the simulated network. Does what the JGroups plugin does around {@link RaftReplica}. */
+/** One broker's Raft groups on the simulated network. Does what the consensus plugins do around their replicas. */
 final class SimulatedConsensus implements Consensus, Timers {
     private static final Duration HOUSEKEEPING = Duration.ofSeconds(1);
     private static final Duration LEADER_SILENCE = Duration.ofSeconds(20);
@@ -50,6 +46,7 @@ final class SimulatedConsensus implements Consensus, Timers {
     private final BrokerProcess broker;
     private final ConsensusContext context;
     private final RaftSettings settings;
+    private final long start;
     private final Map<LogId, Group> groups = new LinkedHashMap<>();
     private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
     private final BrokerThrottle throttle;
@@ -69,6 +66,7 @@ final class SimulatedConsensus implements Consensus, Timers {
         this.broker = broker;
         this.context = context;
         this.settings = settings;
+        start = broker.cluster().nextStart();
         throttle = new BrokerThrottle(context.self(), this);
         peers = context.peers().keySet();
         view = Map.of(context.self(), this);
@@ -91,7 +89,7 @@ final class SimulatedConsensus implements Consensus, Timers {
             throw new ConsensusException.Refused(
                     "group " + spec.id() + " is open already, or consensus is closed", null);
         }
-        Group group = new Group(new ReplicaOptions(
+        ReplicaOptions options = new ReplicaOptions(
                 context.self(),
                 spec,
                 store,
@@ -106,10 +104,13 @@ final class SimulatedConsensus implements Consensus, Timers {
                 electionRate,
                 throttle,
                 answerTimes,
-                monitor()));
-        groups.put(spec.id(), group);
-        group.views.changed(Map.copyOf(view));
-        return group.replica;
+                monitor());
+        LogId id = spec.id();
+        SimulatedReplica replica = SimulatedReplica.open(
+                broker.cluster().engine(), options, (to, packet) -> send(id, to, packet), () -> groups.remove(id));
+        groups.put(id, new Group(replica, store));
+        replica.viewChanged(starts());
+        return replica.group();
     }
 
     @Override
@@ -181,7 +182,7 @@ final class SimulatedConsensus implements Consensus, Timers {
         if (!reachable.equals(view)) {
             view = reachable;
             Story.tell(() -> "sees " + reachable.keySet());
-            groups.values().forEach(group -> group.views.changed(Map.copyOf(reachable)));
+            groups.values().forEach(group -> group.replica.viewChanged(starts()));
         }
     }
 
@@ -215,7 +216,7 @@ final class SimulatedConsensus implements Consensus, Timers {
         Map<LogId, ReplicaStatus> all = new LinkedHashMap<>();
         groups.forEach((id, group) -> {
             try {
-                all.put(id, new ReplicaStatus(group.replica.status(), group.store));
+                all.put(id, new ReplicaStatus(group.replica.group().status(), group.store));
             } catch (ConsensusException.ReplicaFailed closing) {
                 // the replica is being closed, and counts as gone
             }
@@ -260,57 +261,30 @@ final class SimulatedConsensus implements Consensus, Timers {
     @Override
     public void close() {
         broker.consensus = Optional.empty();
-        List.copyOf(groups.values()).forEach(group -> group.replica.close());
+        List.copyOf(groups.values()).forEach(group -> group.replica.group().close());
         loop.sendAll();
         monitor().stop();
     }
 
-    private void received(SimulatedConsensus sender, LogId id, RaftMessage message, byte[] payload) {
+    private Map<BrokerId, Long> starts() {
+        Map<BrokerId, Long> starts = new TreeMap<>();
+        view.forEach((id, other) -> starts.put(id, other.start));
+        return starts;
+    }
+
+    private void send(LogId id, BrokerId to, Packet packet) {
+        SimulatedConsensus target = view.get(to);
+        if (target != null) {
+            loop.send(() -> transmit(target, () -> target.received(this, id, packet)));
+        }
+    }
+
+    private void received(SimulatedConsensus sender, LogId id, Packet packet) {
         Group group = groups.get(id);
-        if (group != null && sender.equals(view.get(sender.context.self()))) {
-            group.replica.received(sender.context.self(), message, ByteBuffer.wrap(payload));
+        if (group != null && sender.equals(view.get(sender.self()))) {
+            group.replica.received(sender.self(), packet);
         }
     }
 
-    private final class Group implements GroupTransport {
-        private final LogId id;
-        private final ReplicaStore store;
-        private final GroupViews views;
-        private final RaftReplica replica;
-
-        Group(ReplicaOptions options) {
-            id = options.spec().id();
-            store = options.store();
-            views = new GroupViews(context.self(), options.spec().initialVoters(), this::replica);
-            replica = new RaftReplica(options, this, () -> groups.remove(id));
-        }
-
-        private RaftReplica replica() {
-            return replica;
-        }
-
-        @Override
-        public void send(BrokerId to, RaftMessage message, byte[] payload, int offset, int length) {
-            SimulatedConsensus target = view.get(to);
-            if (target != null) {
-                byte[] copy = Arrays.copyOfRange(payload, offset, offset + length);
-                loop.send(() -> transmit(target, () -> target.received(SimulatedConsensus.this, id, message, copy)));
-            }
-        }
-
-        @Override
-        public Set<BrokerId> reachable() {
-            return view.keySet();
-        }
-
-        @Override
-        public void replicas(List<BrokerId> replicas) {
-            views.replicas(replicas);
-        }
-
-        @Override
-        public void leaderIs(Optional<BrokerId> leader) {
-            views.leaderIs(leader);
-        }
-    }
+    private record Group(SimulatedReplica replica, ReplicaStore store) {}
 }

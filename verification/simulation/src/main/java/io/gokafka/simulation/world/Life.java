@@ -27,9 +27,9 @@ import io.gokafka.broker.partition.PartitionReader;
 import io.gokafka.broker.partition.PartitionServices;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
-import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.replica.Timers;
+import io.gokafka.simulation.engine.SimulatedReplica;
 import io.gokafka.simulation.invariant.FinalReplica;
 import io.gokafka.simulation.invariant.LoggedEntry;
 import java.time.Duration;
@@ -125,8 +125,8 @@ public final class Life implements Consensus, Timers {
     }
 
     /** Tells this life of the broker from others. */
-    String incarnation() {
-        return broker.id() + "#" + number;
+    long number() {
+        return number;
     }
 
     private void keepHouse() {
@@ -159,7 +159,8 @@ public final class Life implements Consensus, Timers {
                 task -> process.disk(storage.log(), task),
                 new CatchUpBudget(2 * world.scenario().consensus().maxMessage()), // so that it runs out
                 new ElectionRate(nanos()));
-        return link.open(new RaftReplica(env, link, () -> {}));
+        return link.open(SimulatedReplica.open(world.engine(), env, link, () -> {}))
+                .group();
     }
 
     long lastAfterCrash() {

@@ -1,6 +1,7 @@
 package io.gokafka.simulation.world;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.simulation.Engine;
 import io.gokafka.simulation.invariant.Invariants;
 import io.gokafka.simulation.invariant.Observation;
 import io.gokafka.simulation.invariant.Violation;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** All that there is in a run. One thread. */
 public final class World {
     private final Scheduler scheduler;
+    private final Engine engine;
     private final Scenario scenario;
     private final Network network;
     private final InMemoryStorageProvider disks = new InMemoryStorageProvider();
@@ -29,7 +31,8 @@ public final class World {
      *
      * @param clients how many nodes of the network are clients; they follow the brokers
      */
-    public World(long seed, int clients) {
+    public World(long seed, Engine engine, int clients) {
+        this.engine = engine;
         scheduler = new Scheduler(seed);
         catalog = new Catalog(scheduler);
         coordinator = new Coordinator(scheduler);
@@ -67,6 +70,10 @@ public final class World {
     /** The brokers, by their numbers. */
     public List<SimulatedBroker> brokers() {
         return brokers;
+    }
+
+    Engine engine() {
+        return engine;
     }
 
     InMemoryStorageProvider disks() {
@@ -154,7 +161,7 @@ public final class World {
 
     /** Where everybody stands. */
     public String describe() {
-        StringBuilder text = new StringBuilder(scenario.toString()).append('\n');
+        StringBuilder text = new StringBuilder(engine + ", " + scenario).append('\n');
         brokers.forEach(b -> text.append(b.describe()).append('\n'));
         return text.toString();
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Guard: the library's own reads are never used. A read there commits the leader's whole log without any acknowledgement.
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
 final class Confirmations {
     private static final long PATIENCE = Duration.ofSeconds(10).toNanos();
@@ -51,6 +51,11 @@ final class Confirmations {
             goals.put(replica, new WantedGoal(round + 1, nonce));
         }
         needsRound = true;
+    }
+
+    /** Whether a majority is blank, and waits for a confirmation that only they could give. */
+    boolean isImpossible() {
+        return !goals.isEmpty() && Quorum.isMajority(group.voters(), goals::containsKey);
     }
 
     void confirmed(BrokerId voter, long ofRound) {

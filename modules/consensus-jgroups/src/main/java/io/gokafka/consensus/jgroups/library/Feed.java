@@ -1,13 +1,18 @@
 package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.EntryRun;
+import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.IndexWaits;
 import io.gokafka.api.storage.NotIndexedException;
+import io.gokafka.api.storage.OffsetOutOfRangeException;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Snapshot;
 import io.gokafka.raft.replica.CatchUpBudget;
-import io.gokafka.raft.replica.ThrottledCopy;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.gokafka.raft.replica.SpareFollowers;
+import java.util.Optional;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.ObjectMessage;
@@ -17,14 +22,8 @@ import org.jgroups.protocols.raft.InstallSnapshotRequest;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader sends to one follower, in one term, at one address. For the holder of the group's lock. */
-final class Feed {
-    /** What is read for a follower while the broker has too much on its way to others. */
-    private static final int SMALL_READ = 16 << 10;
-
-    private record Sent(long lastIndex, int bytes, boolean fromLog, long at) {}
-
-    final BrokerId replica;
+/** What a leader sends to one follower, in one term, at one address. For the group's thread. */
+final class Feed implements SpareFollowers.Follower {
     final Address address;
     final boolean isVoter;
 
@@ -33,55 +32,73 @@ final class Feed {
 
     int ticksWithoutProgress;
 
+    private final BrokerId replica;
     private final Group group;
     private final StoreLog log;
-    private final Deque<Sent> onItsWay = new ArrayDeque<>();
-    private long bytesOnTheirWay;
+    private final Window window;
+    private final CatchUp catchUp;
+
+    /** These follow {@link #sent} directly, except during a read. */
+    private final HeldEntries held;
+
+    /** No entry is sent until the follower has said where its log ends. */
+    private boolean awaitsAnswer = true;
+
     private long sent;
     private long match;
     private long knownCommit;
     private long toldCommit;
     private long refusedAt = -1;
 
-    /** The entries after {@link #sent} that wait in memory; see {@link SpareFeeds}. */
-    private LogEntries gathered = new LogEntries();
-
-    private long gatheredBytes;
-
-    /** Retention may drop the entry before the gathered entries. */
-    private long termBeforeGathered;
-
-    private @Nullable ThrottledCopy copy;
-
-    /** Begins with the log's last entry. The follower refuses that entry if it lacks earlier ones. */
+    /** Assumes that the follower has the whole log. It refuses the first message if it has not. */
     Feed(Group group, StoreLog log, BrokerId replica, Address address) {
         this.group = group;
         this.log = log;
         this.replica = replica;
         this.address = address;
         isVoter = log.voters().contains(replica);
-        sent = log.lastAppended() - 1;
+        sent = log.lastAppended();
+        window = new Window(replica, group.options().catchUp());
+        held = new HeldEntries(replica, group.options().catchUp());
+        catchUp = new CatchUp(group, log, replica);
+    }
+
+    @Override
+    public BrokerId replica() {
+        return replica;
+    }
+
+    @Override
+    public long unansweredNanos(long now) {
+        return window.unansweredNanos(now);
     }
 
     long match() {
         return match;
     }
 
-    long gatheredBytes() {
-        return gatheredBytes;
+    long heldBytes() {
+        return held.bytes();
     }
 
-    /** Whether each entry of the log was sent or gathered. */
+    /** Whether each entry of the log was sent, or is held and could be sent now. */
     boolean isAtEnd() {
-        return sent + gathered.size() >= log.lastAppended();
+        return !catchUp.isReading() && sent + held.count() >= log.lastAppended();
     }
 
+    boolean isReading() {
+        return catchUp.isReading();
+    }
+
+    /** Whether the follower may be sent new entries, or have them held. */
     boolean hasRoom() {
-        return bytesOnTheirWay + gatheredBytes < group.shared().settings().window();
+        return !awaitsAnswer
+                && window.bytes() + held.bytes() < group.options().settings().window()
+                && !group.options().catchUp().holdsTooMuchFor(replica);
     }
 
     boolean isIdle() {
-        return onItsWay.isEmpty() && gathered.size() == 0;
+        return window.isEmpty() && held.count() == 0 && !catchUp.isReading();
     }
 
     boolean isUpToDate() {
@@ -89,96 +106,111 @@ final class Feed {
     }
 
     boolean waitsForThrottle() {
-        return copy != null && isIdle() && !isAtEnd();
+        return catchUp.isThrottled() && isIdle() && !isAtEnd();
     }
 
-    /** The age of the oldest message without an answer; 0 when there is none. */
-    long unansweredNanos() {
-        return onItsWay.isEmpty() ? 0 : group.now() - onItsWay.getFirst().at();
+    /** Begins with the term's first entry, which ends the log, so that an election needs no read and no extra round trip. */
+    void begin(RecordBatch first) {
+        awaitsAnswer = false;
+        LogEntries entries = LogEntries.create(StoreLog.entryOf(first.buffer()));
+        send(append(sent - 1, log.termAt(sent - 1), entries), sent, null);
     }
 
     /** Sends the library's message with the entries that follow the log's end. */
     void pass(Message message, int entries) {
-        sendGathered();
+        sendHeld();
         toldCommit = log.commitIndex();
-        send(message, sent + entries, false);
+        send(message, sent + entries, null);
     }
 
-    /** Keeps the entries that follow the log's end for one later message. */
-    void gather(LogEntries entries) {
-        if (gathered.size() == 0) {
-            termBeforeGathered = log.termAt(sent);
+    /** Keeps the entries that follow the log's end for a later message. */
+    void hold(LogEntries entries) {
+        held.add(log, entries);
+    }
+
+    /** The follower gets the entries that follow the log's end from the log. */
+    void skip() {
+        if (catchUp.isReading()) {
+            held.clear();
+        } else {
+            sendHeld();
         }
-        gathered.add(entries.toArray());
-        gatheredBytes += entries.totalSize();
     }
 
-    void sendGathered() {
-        if (gathered.size() > 0) {
-            send(append(sent, termBeforeGathered, gathered), sent + gathered.size(), false);
+    void sendHeld() {
+        if (held.count() > 0 && !catchUp.isReading()) {
+            long last = sent + held.count();
+            send(append(sent, held.termBefore(), held.takeAll()), last, null);
         }
     }
 
     /**
-     * Sends the next message from the log, unless that message has to wait for the throttle or for the storage's index.
+     * Starts reading the next message, unless that has to wait for the throttle. Only for an idle feed.
      *
      * @param appendedBytes all that this replica has appended as a leader
      */
     void sendFromLog(boolean isThrottled, long appendedBytes) {
+        ReplicaStore store = group.options().store();
         if (sent < log.firstAppended() - 1) {
-            sendSnapshot();
+            catchUp.cancel();
+            catchUp.read(
+                    group.options().settings().maxMessage(),
+                    () -> store.snapshots().load().orElseThrow(),
+                    this::sendSnapshot);
             return;
         }
-        int bytes = allowance(isThrottled, appendedBytes);
-        if (bytes == 0) {
-            return;
+        int bytes = catchUp.allowance(isThrottled, appendedBytes);
+        long first = sent + 1;
+        if (bytes > 0) {
+            catchUp.read(bytes, () -> read(store.log(), first, bytes), this::sendEntries);
         }
-        boolean isShort = group.shared().catchUpBytes().get() >= CatchUpBudget.BYTES;
-        EntryRun run;
+    }
+
+    /** Empty when the entries were dropped, or are not indexed yet. A damaged entry stops this replica, and is not sent. */
+    private static Optional<EntryRun> read(PartitionLog log, long first, int bytes) {
         try {
-            run = IndexWaits.refuse(() -> log.read(sent + 1, isShort ? Math.min(SMALL_READ, bytes) : bytes));
-        } catch (NotIndexedException _) {
-            endThrottle();
-            return; // a later tick tries again
+            return Optional.of(IndexWaits.refuse(() -> EntryVerifier.read(log, first, Long.MAX_VALUE, bytes)))
+                    .filter(run -> !run.isEmpty());
+        } catch (NotIndexedException | OffsetOutOfRangeException _) {
+            return Optional.empty();
         }
+    }
+
+    private void sendEntries(Optional<EntryRun> read, CatchUpBudget.Share share) {
+        long termBefore = read.map(run -> log.termAt(run.firstIndex() - 1)).orElse(-1L);
+        if (termBefore < 0) {
+            retryLater(share);
+            return;
+        }
+        EntryRun run = read.orElseThrow();
         LogEntries entries = new LogEntries();
         run.batches().forEach(batch -> entries.add(StoreLog.entryOf(batch.buffer())));
-        if (copy != null) {
-            copy.sending(Math.toIntExact(entries.totalSize()), run.nextIndex() - 1);
-        }
-        long before = run.firstIndex() - 1;
-        send(append(before, log.termAt(before), entries), run.nextIndex() - 1, true);
+        catchUp.sending(Math.toIntExact(entries.totalSize()), run.nextIndex() - 1);
+        send(append(run.firstIndex() - 1, termBefore, entries), run.nextIndex() - 1, share);
     }
 
-    private int allowance(boolean isThrottled, long appendedBytes) {
-        int most = group.shared().settings().maxMessage();
-        if (!isThrottled) {
-            endThrottle();
-            return most;
-        }
-        if (copy == null) {
-            copy = new ThrottledCopy(
-                    group.shared().throttle(),
-                    replica,
-                    log.currentTerm(),
-                    appendedBytes,
-                    notice -> group.outbox().send(replica, new Note.Common(notice)),
-                    group.threads()::wake);
-        }
-        return copy.allowance(appendedBytes, log.lastAppended(), most);
-    }
-
-    private void sendSnapshot() {
+    private void sendSnapshot(Snapshot snapshot, CatchUpBudget.Share share) {
         long beforeStart = log.firstAppended() - 1;
+        if (snapshot.index() < beforeStart) { // the log's start has passed it during the read
+            retryLater(share);
+            return;
+        }
         InstallSnapshotRequest header = new InstallSnapshotRequest(
                 log.currentTerm(), group.raft().leader(), beforeStart, log.termAt(beforeStart));
-        SnapshotPayload payload = new SnapshotPayload(log.bounds().startOffset(), log.storedSnapshot());
-        send(payload.toMessage().putHeader(GuardedRaft.ID, header), beforeStart, true);
+        SnapshotPayload payload = new SnapshotPayload(log.bounds().startOffset(), snapshot);
+        send(payload.toMessage().putHeader(GuardedRaft.ID, header), beforeStart, share);
+    }
+
+    /** A later tick compares the logs, and the answer starts the next read. */
+    private void retryLater(CatchUpBudget.Share share) {
+        share.giveBack();
+        catchUp.cancel();
+        held.clear();
     }
 
     /** Sends an empty append. The follower learns the commit index, and refuses if a message before was lost. */
     void compare() {
-        sendGathered();
+        sendHeld();
         refusedAt = -1;
         long index = Math.max(sent, log.firstAppended() - 1);
         group.outbox().send(address, append(index, log.termAt(index), new LogEntries()));
@@ -192,14 +224,17 @@ final class Feed {
 
     /** Takes an answer to an append or a snapshot. */
     void answered(AppendResult result) {
+        awaitsAnswer = false;
         knownCommit = result.commitIndex();
         if (result.success()) {
             acknowledged(result.index());
         } else if (result.index() != refusedAt) { // the other messages on their way are refused at the same index
             refusedAt = result.index();
             match = Math.min(match, result.index());
-            goOnAfter(result.index());
-            forgetUpTo(Long.MAX_VALUE);
+            window.releaseUpTo(Long.MAX_VALUE);
+            if (result.index() != sent) {
+                goOnAfter(result.index());
+            }
         }
     }
 
@@ -207,34 +242,30 @@ final class Feed {
         if (index > match || index == log.lastAppended()) {
             ticksWithoutProgress = 0;
         }
-        if (index > match && !onItsWay.isEmpty()) {
-            group.shared().answerTimes().add(replica, unansweredNanos());
+        if (index > match && !window.isEmpty()) {
+            group.options().answerTimes().add(replica, unansweredNanos(group.now()));
         }
         match = Math.max(match, index);
         if (index > sent) {
             goOnAfter(index);
         }
-        forgetUpTo(index);
+        window.releaseUpTo(index);
     }
 
-    /** Gives up the messages to a silent follower, which frees the broker's budget. No entry is sent before the follower's next answer. */
+    /** Stops sending to a silent follower until it answers. */
     void pause() {
         counts = false;
-        end();
-        goOnAfter(Math.min(sent, log.lastAppended() - 1));
+        awaitsAnswer = true;
+        catchUp.cancel();
+        held.clear();
+        window.releaseLost(group.now());
     }
 
     /** Gives back what the feed holds of the broker's budget and throttle. */
     void end() {
-        forgetUpTo(Long.MAX_VALUE);
-        endThrottle();
-    }
-
-    private void endThrottle() {
-        if (copy != null) {
-            copy.end();
-            copy = null;
-        }
+        catchUp.cancel();
+        held.clear();
+        window.releaseUpTo(Long.MAX_VALUE);
     }
 
     private Message append(long prevIndex, long prevTerm, LogEntries entries) {
@@ -246,29 +277,18 @@ final class Feed {
         return new ObjectMessage(address, entries).putHeader(GuardedRaft.ID, header);
     }
 
-    private void send(Message message, long lastIndex, boolean fromLog) {
-        int bytes = message.getLength();
-        onItsWay.addLast(new Sent(lastIndex, bytes, fromLog, group.now()));
-        bytesOnTheirWay += bytes;
-        group.shared().catchUpBytes().addAndGet(fromLog ? bytes : 0);
+    private void send(Message message, long lastIndex, CatchUpBudget.@Nullable Share share) {
+        window.add(lastIndex, message.getLength(), share, group.now());
         goOnAfter(lastIndex);
         group.outbox().send(address, message);
     }
 
     private void goOnAfter(long index) {
         sent = index;
-        gathered = new LogEntries();
-        gatheredBytes = 0;
+        catchUp.restart();
+        held.keepAfter(index);
         if (isAtEnd()) {
-            endThrottle();
-        }
-    }
-
-    private void forgetUpTo(long index) {
-        while (!onItsWay.isEmpty() && onItsWay.getFirst().lastIndex() <= index) {
-            Sent first = onItsWay.removeFirst();
-            bytesOnTheirWay -= first.bytes();
-            group.shared().catchUpBytes().addAndGet(first.fromLog() ? -first.bytes() : 0);
+            catchUp.cancel();
         }
     }
 }

@@ -1,8 +1,11 @@
 package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.record.RecordBatch;
+import io.gokafka.raft.replica.SpareFollowers;
 import io.gokafka.raft.replica.ThrottledFollowers;
 import io.gokafka.raft.rules.Quorum;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.protocols.raft.AppendResult;
@@ -25,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Here a follower gets the library's message only if the follower was sent all entries before it, and has room in its window. Any other
  * follower is fed from the log, one message at a time.
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
-final class Followers {
+final class Followers implements SpareFollowers.Leader<Feed> {
 
     private static final int LONGEST_PAUSE_TICKS = 16;
 
@@ -41,24 +45,39 @@ final class Followers {
     /** Replicas that get the log and are no voters. */
     private final Set<BrokerId> learners = new HashSet<>();
 
-    private final SpareFeeds spares;
+    private final SpareFollowers<Feed> spares;
     private final ThrottledFollowers throttled;
     private long appendedBytes;
 
     Followers(Group group, StoreLog log) {
         this.group = group;
         this.log = log;
-        spares = new SpareFeeds(group, feeds.values());
+        spares = new SpareFollowers<>(group.options(), feeds.values(), this);
         throttled = new ThrottledFollowers(
                 group.spec().id(),
-                group.shared().throttle(),
+                group.options().throttle(),
                 group.listener(),
-                group.shared().timers(),
+                group.options().timers(),
                 replica -> replica.equals(group.self()) || counts(replica));
+    }
+
+    /** Sends the voters the term's first entry, which is durable. */
+    void beginTerm(RecordBatch first) {
+        align(feed -> {
+            if (feed.isVoter) {
+                feed.begin(first);
+            } else {
+                feed.compare();
+            }
+        });
     }
 
     /** Gives each reachable replica a feed, and ends the other feeds. Only on the leader. */
     void align() {
+        align(Feed::compare);
+    }
+
+    private void align(Consumer<Feed> firstMessage) {
         Set<BrokerId> wanted = new LinkedHashSet<>(group.otherVoters());
         wanted.addAll(learners);
         for (BrokerId replica : List.copyOf(feeds.keySet())) {
@@ -71,11 +90,7 @@ final class Followers {
             if (address.isPresent() && !feeds.containsKey(replica)) {
                 Feed feed = new Feed(group, log, replica, address.get());
                 feeds.put(replica, feed);
-                if (isThrottled(feed)) {
-                    feed.compare(); // only the answer tells whether the replica is new
-                } else {
-                    sendFromLog(feed);
-                }
+                firstMessage.accept(feed);
             }
         }
     }
@@ -144,15 +159,23 @@ final class Followers {
         long bytes = entries.totalSize();
         appendedBytes += bytes;
         for (Feed feed : feeds.values()) {
-            if (!feed.isAtEnd() || !feed.hasRoom()) {
-                continue;
-            }
-            if (spares.holds(feed, bytes)) {
-                feed.gather(entries);
+            if (!feed.hasRoom() || !(feed.isAtEnd() || feed.isReading())) {
+                feed.skip();
+            } else if (feed.isReading() || mayWait(feed, bytes)) {
+                feed.hold(entries); // otherwise a read would never reach the end of a busy log
             } else {
                 feed.pass(message, entries.size());
             }
         }
+    }
+
+    /** Whether a follower is spare, so that its held entries may wait together with further bytes. */
+    private boolean mayWait(Feed feed, long furtherBytes) {
+        long bytes = feed.heldBytes() + furtherBytes;
+        return bytes < group.options().settings().maxMessage()
+                && !group.plans().holdsProposals()
+                && spares.mayGather(feed, bytes)
+                && spares.holdIfSpare(feed);
     }
 
     /** Sends the entries that need not wait any longer. */
@@ -160,14 +183,14 @@ final class Followers {
         for (Feed feed : feeds.values()) {
             if (feed.waitsForThrottle()) {
                 sendFromLog(feed);
-            } else if (feed.gatheredBytes() > 0 && !spares.holds(feed, 0)) {
-                feed.sendGathered();
+            } else if (feed.heldBytes() > 0 && !mayWait(feed, 0)) {
+                feed.sendHeld();
             }
         }
     }
 
     /** Notes whether the answer that comes next is of a replica that is not blank. */
-    void counts(BrokerId replica, boolean counts) {
+    void answers(BrokerId replica, boolean counts) {
         Feed feed = feeds.get(replica);
         if (feed != null) {
             feed.counts = counts;
@@ -208,7 +231,7 @@ final class Followers {
     }
 
     private boolean isThrottled(Feed feed) {
-        return throttled.includes(feed.replica, log.voters(), log.commitIndex(), log.lastAppended());
+        return throttled.includes(feed.replica(), log.voters(), log.commitIndex(), log.lastAppended());
     }
 
     /** Tells the commit index at once to followers that have not been told. */
@@ -220,7 +243,7 @@ final class Followers {
     void tick() {
         for (BrokerId replica : List.copyOf(feeds.keySet())) {
             Feed feed = feed(replica);
-            if (feed.isUpToDate() || feed.waitsForThrottle()) {
+            if (feed.isUpToDate() || feed.waitsForThrottle() || feed.isReading()) {
                 continue;
             }
             int ticks = ++feed.ticksWithoutProgress;
@@ -253,6 +276,11 @@ final class Followers {
         return feeds.containsKey(replica) && feed(replica).counts;
     }
 
+    @Override
+    public boolean counts(Feed feed) {
+        return feed.isVoter && feed.counts;
+    }
+
     /** Whether a replica counts, and gets each new entry. The replica needs an entry of this term to vote after an unclean election. */
     boolean keepsUp(BrokerId replica) {
         return counts(replica)
@@ -268,6 +296,26 @@ final class Followers {
 
     boolean hasAll(BrokerId replica) {
         return counts(replica) && feed(replica).match() == log.lastAppended();
+    }
+
+    @Override
+    public List<BrokerId> voters() {
+        return log.voters();
+    }
+
+    @Override
+    public boolean isFedFromMemory(Feed feed) {
+        return feed.isAtEnd();
+    }
+
+    @Override
+    public void sendGathered(Feed feed) {
+        feed.sendHeld();
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        group.after(delay, task);
     }
 
     Map<BrokerId, Long> matchIndexes() {

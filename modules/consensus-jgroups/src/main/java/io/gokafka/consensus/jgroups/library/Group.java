@@ -9,6 +9,8 @@ import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.VotersEntry;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.raft.replica.Mailbox;
+import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.rules.Quorum;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.Condition;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.View;
@@ -27,32 +28,15 @@ import org.jgroups.View;
  * One replica: the library's protocols, the parts around them, and the order in which they run. After each batch of messages and
  * proposals, {@link #settle} begins a sync, and reports what is durable.
  *
- * <p><b>Threading.</b> For the holder of the group's lock, except {@link #status} and {@link #hasCaughtUp}.
+ * <p><b>Threading.</b> For the group's thread, except {@link #status} and {@link #hasCaughtUp}.
  */
 final class Group {
-    /** What a group needs of its threads. */
-    interface Threads {
-        /** Runs a task under the group's lock on a new thread, and settles afterwards. */
-        void runOnOwnThread(Runnable task);
-
-        /** A condition of the group's lock. */
-        Condition newCondition();
-
-        /** Runs a task in the mailbox after a delay. */
-        void after(Duration delay, Runnable task);
-
-        /** Makes the group settle soon. For any thread. */
-        void wake();
-    }
-
     /** An organiser may name a leader that reaches no majority. That leader has so long to pass its log on, so that another voter can win. */
     private static final int TICKS_WITHOUT_MAJORITY = 3;
 
-    private final Shared shared;
-    private final GroupSpec spec;
-    private final ReplicaListener listener;
+    private final ReplicaOptions options;
     private final Network network;
-    private final Threads threads;
+    private final Mailbox mailbox;
     private final StoreLog log;
     private final GuardedRaft raft;
     private final GuardedElection election;
@@ -78,17 +62,14 @@ final class Group {
     private long ledSince;
 
     private volatile boolean hasCaughtUp;
-    private boolean over;
 
-    Group(Shared shared, GroupSpec spec, StoreLog log, ReplicaListener listener, Network network, Threads threads) {
-        this.shared = shared;
-        this.spec = spec;
+    Group(ReplicaOptions options, StoreLog log, Network network, Mailbox mailbox) {
+        this.options = options;
         this.log = log;
-        this.listener = listener;
         this.network = network;
-        this.threads = threads;
-        raft = new GuardedRaft(this, log, shared.self());
-        election = new GuardedElection(this, log, raft, threads.newCondition());
+        this.mailbox = mailbox;
+        raft = new GuardedRaft(this, log, options.self());
+        election = new GuardedElection(this, log, raft);
         outbox = new Outbox(this, log, network);
         raft.setDownProtocol(outbox);
         election.setDownProtocol(outbox);
@@ -99,7 +80,7 @@ final class Group {
         plans = new PlannedTerms(this, log);
         proposals = new Proposals(this, log);
         recovery = new Recovery(this, log);
-        reports = new Reports(log, listener, role());
+        reports = new Reports(log, listener(), role());
     }
 
     /** Shows the library the voters that can be reached, and this replica. The first view also brings this replica's address. */
@@ -118,7 +99,6 @@ final class Group {
         View view = new View(own, ++views, List.copyOf(members));
         raft.handleView(view);
         election.viewChanged(view);
-        election.wake();
         search.askSoon();
         reachesMajority = Quorum.isMajority(votersInView, network.reachable()::contains);
         if (raft.isLeader() && !reachesMajority) {
@@ -134,7 +114,6 @@ final class Group {
     void enterTerm(long term) {
         if (term > raft.currentTerm()) {
             raft.currentTerm(term);
-            election.wake();
             observe();
         }
     }
@@ -185,17 +164,18 @@ final class Group {
         election.led();
         List<BrokerId> voters = plans.votersOf(term);
         RecordBatch first = VotersEntry.toBatch(
-                voters, !voters.equals(log.voters()), shared.timers().wallMillis());
+                voters, !voters.equals(log.voters()), options.timers().wallMillis());
         first.assign(log.bounds().endOffset(), term);
         raft.useVoters(voters);
         raft.replicate(List.of(first));
         log.flush();
-        followers.align();
+        followers.beginTerm(first);
     }
 
     /** Does all that is due after a batch of events. */
     void settle() {
-        if (ledSince == 0 && leader().isPresent() && shared.health().hasSlowDisk()) {
+        election.step();
+        if (ledSince == 0 && leader().isPresent() && options.health().hasSlowDisk()) {
             reports.role(role(), Map.of()); // clients learn the leader while the term is being stored
         }
         raft.commitDurable();
@@ -233,7 +213,7 @@ final class Group {
         }
         followers.sendWaiting();
         confirmations.step();
-        if (spec.promptCommits()) {
+        if (spec().promptCommits()) {
             followers.tellCommit();
         }
     }
@@ -281,16 +261,21 @@ final class Group {
         refill.tick();
         confirmations.tick();
         followers.tick();
-        ticksWithoutMajority = leadingTerm != 0 && !reachesMajority ? ticksWithoutMajority + 1 : 0;
+        ticksWithoutMajority = leadsWithoutMajority() ? ticksWithoutMajority + 1 : 0;
         if (ticksWithoutMajority > TICKS_WITHOUT_MAJORITY) {
             forgetLeader();
         }
     }
 
+    /** Such a leader never commits, and would block a recovery. */
+    private boolean leadsWithoutMajority() {
+        return leadingTerm != 0 && (!reachesMajority || confirmations.isImpossible());
+    }
+
     /** An idle group needs no timer. */
     boolean needsTick() {
         return raft.leader() == null
-                || (leadingTerm != 0 && !reachesMajority)
+                || leadsWithoutMajority()
                 || log.isBlank()
                 || followers.needsTick()
                 || confirmations.needsTick()
@@ -299,8 +284,6 @@ final class Group {
 
     /** Stops for good. Touches the store no more. */
     void end(ConsensusException why) {
-        over = true;
-        election.wake();
         followers.endTerm();
         Set<BrokerId> told = new HashSet<>(followers.resign());
         leader().ifPresent(told::add);
@@ -330,7 +313,7 @@ final class Group {
     boolean mayBegin() {
         return log.isEmpty()
                 && !recovery.isLeftBehind()
-                && (!log.isBlank() || spec.mayBeNew().getAsBoolean());
+                && (!log.isBlank() || spec().mayBeNew().getAsBoolean());
     }
 
     Optional<BrokerId> leader() {
@@ -355,12 +338,17 @@ final class Group {
         return others;
     }
 
-    Threads threads() {
-        return threads;
+    Mailbox mailbox() {
+        return mailbox;
+    }
+
+    /** Runs a task on the group's thread after a delay. The group settles afterwards. */
+    void after(Duration delay, Runnable task) {
+        options.timers().after(delay, () -> mailbox.post(task));
     }
 
     GroupSpec spec() {
-        return spec;
+        return options.spec();
     }
 
     Recovery recovery() {
@@ -377,24 +365,20 @@ final class Group {
         return hasCaughtUp;
     }
 
-    boolean isOver() {
-        return over;
-    }
-
     long now() {
-        return shared.timers().nanos();
+        return options.timers().nanos();
     }
 
     BrokerId self() {
-        return shared.self();
+        return options.self();
     }
 
-    Shared shared() {
-        return shared;
+    ReplicaOptions options() {
+        return options;
     }
 
     ReplicaListener listener() {
-        return listener;
+        return options.listener();
     }
 
     Network network() {

@@ -3,12 +3,12 @@ package io.gokafka.consensus.jgroups.library;
 import io.gokafka.api.BrokerId;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
 import io.gokafka.raft.rules.VoteRules;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.locks.Condition;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
@@ -23,11 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The library's {@link ELECTION} with guards. The library begins the term, gives and collects the votes, names the voter with the best log
- * as leader, and announces the leader.
+ * as leader, and announces the leader. Its own voting loop blocks a thread, so {@link #step} moves a round on instead: ask, recount, conclude.
  *
- * <p><b>Threading.</b> For the holder of the group's lock. Guard: a vote is given under that lock, too. The library votes on one thread
- * while it appends on another, so it could acknowledge an entry to the old leader that its vote does not mention. A round has a virtual
- * thread of its own, which lets go of the lock only while it waits for votes.
+ * <p><b>Threading.</b> For the group's thread. Guard: votes are given on that thread, too. The library votes on one thread while it appends
+ * on another, so it could acknowledge an entry to the old leader that its vote does not mention.
  */
 final class GuardedElection extends ELECTION {
     static final short ID = ELECTION_ID;
@@ -43,17 +42,20 @@ final class GuardedElection extends ELECTION {
 
     private final Group group;
     private final StoreLog store;
-    private final Condition voted;
     private @Nullable Round round;
+
+    /** The term of the round once it has asked for votes; else 0. */
     private long roundTerm;
+
+    private long roundDeadline;
+    private boolean isRecount;
 
     /** The term in which this replica has voted since it was opened, and has not led yet; else 0. */
     private long mayLeadTerm;
 
-    GuardedElection(Group group, StoreLog store, GuardedRaft raft, Condition voted) {
+    GuardedElection(Group group, StoreLog store, GuardedRaft raft) {
         this.group = group;
         this.store = store;
-        this.voted = voted;
         setId(ID);
         raft(raft);
     }
@@ -79,81 +81,85 @@ final class GuardedElection extends ELECTION {
         return this;
     }
 
-    /** Runs one round in the next term, unless the term or the leader changes before the round's thread has the lock. */
+    /** Begins a round in the next term, after the messages that have already arrived, unless those change the term or the leader. */
     void organise(Round next) {
         round = next;
         long term = raft.currentTerm();
         Address leader = raft.leader();
-        group.threads().runOnOwnThread(() -> {
+        group.mailbox().post(() -> {
             if (raft.currentTerm() == term && Objects.equals(raft.leader(), leader)) {
-                store.endBlank(); // a blank replica organises only the group's first election
-                runVotingProcess();
+                begin(next);
+            } else {
+                round = null;
             }
-            round = null;
         });
     }
 
-    /** Ends a waiting round. */
-    void wake() {
-        voted.signalAll();
-    }
-
-    /** Sends the request and waits here, without the lock. The library's own wait then finds all votes that it expects. */
-    @Override
-    protected void sendVoteRequest(long term) {
-        Round running = Objects.requireNonNull(round);
-        roundTerm = term;
+    private void begin(Round next) {
+        store.endBlank(); // a blank replica organises only the group's first election
+        roundTerm = raft.createNewTerm();
         group.observe();
-        Message request = new Note.Candidacy(store.bounds().lastTerm(), running.first())
-                .on(new EmptyMessage().putHeader(ID, new VoteRequest(term)).setSrc(local_addr));
-        receive(request, new VoteRequest(term));
-        down_prot.down(request);
-        List<Address> counted = awaitVotes(running);
-        if (mayWin(term, counted) && needsRecount(running, term)) {
-            // Guard: a voter may have lost its disk while the organiser waited for other votes.
-            getVotes().reset(counted);
-            receive(request, new VoteRequest(term));
-            counted.stream()
-                    .filter(voter -> !voter.equals(local_addr))
-                    .forEach(voter -> group.outbox().send(voter, request));
-            counted = awaitVotes(running);
-        }
-        if (mayWin(term, counted)) {
-            getVotes().retainAll(counted);
-        } else {
-            getVotes().reset();
-        }
-        roundTerm = 0;
+        ask(next, view.getMembers());
     }
 
-    private boolean mayWin(long term, List<Address> counted) {
-        return !group.isOver()
-                && raft.currentTerm() == term
-                && counted.contains(local_addr)
-                && counted.size() >= raft.majority();
+    private void ask(Round running, List<Address> voters) {
+        getVotes().reset(voters);
+        VoteRequest header = new VoteRequest(roundTerm);
+        Message request = new Note.Candidacy(store.bounds().lastTerm(), running.first())
+                .on(new EmptyMessage().putHeader(ID, header).setSrc(local_addr));
+        receive(request, header);
+        voters.stream()
+                .filter(voter -> !voter.equals(local_addr))
+                .forEach(voter -> group.outbox().send(voter, request));
+        long timeout = group.search().voteTimeout();
+        roundDeadline = group.now() + timeout;
+        group.after(Duration.ofNanos(timeout), () -> {});
+    }
+
+    /** Moves the round on when its votes have arrived, its time is up or its term is over. */
+    void step() {
+        Round running = round;
+        if (running == null || roundTerm == 0 || awaitsVotes(running)) {
+            return;
+        }
+        // Guard: the library counts the vote of a replica that has left the view, but overlooks that replica's log.
+        List<Address> counted = getVotes().getValidResults().stream()
+                .filter(view::containsMember)
+                .toList();
+        if (!mayWin(counted)) {
+            endRound();
+        } else if (!isRecount && needsRecount(running)) {
+            // Guard: a voter may have lost its disk while the organiser waited for other votes.
+            isRecount = true;
+            ask(running, counted);
+        } else {
+            Address leader = determineLeader();
+            raft.setLeaderAndTerm(leader, roundTerm);
+            sendLeaderElectedMessage(leader, roundTerm);
+            endRound();
+        }
+    }
+
+    private void endRound() {
+        getVotes().reset();
+        round = null;
+        roundTerm = 0;
+        isRecount = false;
+    }
+
+    private boolean awaitsVotes(Round running) {
+        return raft.currentTerm() == roundTerm && roundDeadline - group.now() > 0 && isVoteMissing(running);
+    }
+
+    private boolean mayWin(List<Address> counted) {
+        return raft.currentTerm() == roundTerm && counted.contains(local_addr) && counted.size() >= raft.majority();
     }
 
     /** A leader that organises has ended its own term already. */
-    private boolean needsRecount(Round running, long term) {
+    private boolean needsRecount(Round running) {
         return !running.first()
-                && !group.plans().isPlanned(term)
+                && !group.plans().isPlanned(roundTerm)
                 && VoteRules.needsRecount(store.voters(), group.self());
-    }
-
-    /** Returns the replicas whose votes count. */
-    private List<Address> awaitVotes(Round running) {
-        long left = group.search().voteTimeout();
-        try {
-            while (left > 0 && !group.isOver() && raft.currentTerm() == roundTerm && isVoteMissing(running)) {
-                left = voted.awaitNanos(left);
-            }
-        } catch (InterruptedException e) {
-            throw new IllegalStateException("an election was interrupted", e);
-        }
-        // Guard: the library counts the vote of a replica that has left the view, but overlooks that replica's log.
-        return getVotes().getValidResults().stream()
-                .filter(view::containsMember)
-                .toList();
     }
 
     private boolean isVoteMissing(Round running) {
@@ -187,7 +193,6 @@ final class GuardedElection extends ELECTION {
         };
         if (passes) {
             handleMessage(message, header);
-            wake();
         }
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The library's {@link Follower} with guards. The library is safe for one kind of request: the request continues the log at an entry that
  * both logs have, and its first entry is new. This class cuts every request to that kind.
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
 final class GuardedFollower extends Follower {
     private static final System.Logger LOG = System.getLogger(GuardedFollower.class.getName());

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The library's {@link RAFT} with guards. The library keeps the term and the role, batches and sends proposals, counts
  * acknowledgements and moves the commit index.
  *
- * <p><b>Threading.</b> For the holder of the group's lock. The library's own thread is not started: it would run beside the election's
+ * <p><b>Threading.</b> For the group's thread. The library's own thread is not started: it would run beside the election's
  * threads, and it is stopped by an interrupt, which closes the log's files.
  */
 final class GuardedRaft extends RAFT {

@@ -10,7 +10,7 @@ import org.jgroups.Message;
 import org.jgroups.protocols.raft.AppendEntriesResponse;
 import org.jgroups.protocols.raft.RaftHeader;
 
-/** Brings each message of another replica to the library, or to the part that its note is for. For the holder of the group's lock. */
+/** Brings each message of another replica to the library, or to the part that its note is for. For the group's thread. */
 final class Inbox {
     private final Group group;
     private final StoreLog log;
@@ -38,7 +38,7 @@ final class Inbox {
             return;
         }
         if (header instanceof AppendEntriesResponse) {
-            group.followers().counts(from, message.getHeader(Note.HEADER_ID) == null);
+            group.followers().answers(from, message.getHeader(Note.HEADER_ID) == null);
         } else {
             group.search().heardFromLeader();
         }
@@ -86,7 +86,7 @@ final class Inbox {
     }
 
     private void common(BrokerId from, RaftMessage message) {
-        BrokerThrottle throttle = group.shared().throttle();
+        BrokerThrottle throttle = group.options().throttle();
         switch (message) {
             case RaftMessage.VoteRequest request ->
                 group.outbox().send(from, new Note.Common(group.recovery().preVote(request.term())));

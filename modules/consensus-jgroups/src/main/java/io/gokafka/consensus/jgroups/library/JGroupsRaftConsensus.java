@@ -10,49 +10,35 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.consensus.jgroups.stack.ChannelConsensus;
 import io.gokafka.consensus.jgroups.stack.MainChannel;
 import io.gokafka.raft.RaftSettings;
-import io.gokafka.raft.replica.AnswerTimes;
-import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.GroupLoop;
+import io.gokafka.raft.replica.ReplicaOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** One broker's channel and its groups. Safe for use by several threads. */
 final class JGroupsRaftConsensus extends ChannelConsensus {
 
-    private final Shared shared;
     private final Map<LogId, LibraryReplica> groups = new ConcurrentHashMap<>();
     private boolean closed;
 
     JGroupsRaftConsensus(ConsensusContext context, RaftSettings settings, MainChannel channel) {
-        super(context.self(), channel);
-        shared = new Shared(
-                context.self(),
-                context.durability(),
-                settings,
-                timers,
-                executor,
-                channel.electionRate(),
-                new CatchUpBudget(CatchUpBudget.BYTES),
-                new AtomicLong(),
-                throttle,
-                new AnswerTimes(),
-                channel.monitor());
+        super(context, settings, channel);
         housekeep(groups.values(), LibraryReplica::housekeep);
     }
 
     @Override
     public ReplicaGroup open(GroupSpec spec, ReplicaStore store, ReplicaListener listener) {
         GroupLoop loop = nextLoop();
-        ForkNetwork network = new ForkNetwork(shared.self(), spec, loop::send);
+        ReplicaOptions options = options(spec, store, listener, loop);
+        ForkNetwork network = new ForkNetwork(options.self(), spec, loop::send);
         LibraryReplica replica;
         synchronized (groups) {
             if (closed || groups.containsKey(spec.id())) {
                 String why = closed ? " cannot be opened any more: consensus is closed" : " is open already";
                 throw new ConsensusException.Refused("group " + spec.id() + why, null);
             }
-            replica = new LibraryReplica(shared, spec, store, listener, network, loop, () -> {
+            replica = new LibraryReplica(options, network, () -> {
                 network.disconnect();
                 groups.remove(spec.id());
             });

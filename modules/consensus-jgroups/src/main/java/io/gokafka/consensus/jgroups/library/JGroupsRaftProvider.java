@@ -33,8 +33,7 @@ public final class JGroupsRaftProvider implements ConsensusProvider {
     @Override
     public Consensus start(ConsensusContext context) {
         JGroupsSettings settings = KEYS.read(context.settings(), context.security());
-        GuardedRaft.registerHeaders();
-        GuardedElection.registerHeaders();
+        LibraryMessages.register();
         // The channel has a name of its own, so a broker of consensus=jgroups never joins a view with this broker.
         ConsensusContext ofChannel = new ConsensusContext(
                 context.clusterId() + "/" + NAME,

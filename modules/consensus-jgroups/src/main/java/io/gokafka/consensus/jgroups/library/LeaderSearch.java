@@ -18,7 +18,7 @@ import java.util.Set;
  * Finds the leader, or has one elected. The library elects only when the view changes, but a replica also opens and closes while its broker
  * stays in the view. So a replica without a leader asks the others where they stand. Asking raises no term (Raft dissertation, section 9.6).
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
 final class LeaderSearch {
     /** A new group waits so long for all of its voters, so that the preferred one leads. */
@@ -114,15 +114,17 @@ final class LeaderSearch {
         standings.clear();
     }
 
-    /** Nanoseconds to wait for answers. Each election without a result doubles the time, so slow brokers still elect a leader. */
+    /** Nanoseconds to wait for answers, which come later while many groups elect. Each election without a result doubles the time, so slow brokers still elect a leader. */
     long voteTimeout() {
-        return group.shared().voteTimeout() << Math.clamp(votesWithoutLeader - 1, 0, MOST_DOUBLINGS);
+        boolean manyElect = group.options().electionRate().isHigh(group.now());
+        long usual = group.options().settings().voteTimeout().toNanos() * (manyElect ? 4 : 1);
+        return usual << Math.clamp(votesWithoutLeader - 1, 0, MOST_DOUBLINGS);
     }
 
     /** A replica that gave its vote waits for that election before it organises one. */
     void voted() {
         votesWithoutLeader++;
-        group.shared().electionRate().count(group.now());
+        group.options().electionRate().count(group.now());
         quietUntil = group.now() + 2 * voteTimeout();
         askSoon();
     }

@@ -3,25 +3,21 @@ package io.gokafka.consensus.jgroups.library;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.ConsensusException;
-import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.consensus.ReplicaGroup;
-import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.replica.ByteBudget;
-import io.gokafka.raft.replica.GroupLoop;
 import io.gokafka.raft.replica.Mailbox;
+import io.gokafka.raft.replica.ReplicaOptions;
+import io.gokafka.raft.replica.UncleanElection;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jgroups.Message;
@@ -30,17 +26,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The broker's face of a {@link Group}: it turns calls, messages and timers into tasks of one mailbox.
  *
- * <p><b>Threading.</b> Safe for use by several threads. The mailbox and an election's thread take turns by one lock.
+ * <p><b>Threading.</b> Safe for use by several threads. The library's code runs only in the mailbox, which is "the group's thread".
  */
-final class LibraryReplica implements ReplicaGroup, Group.Threads {
+public final class LibraryReplica implements ReplicaGroup {
     private static final System.Logger LOG = System.getLogger(LibraryReplica.class.getName());
     private static final Duration TICK = Duration.ofMillis(150);
 
-    private final Shared shared;
+    private final ReplicaOptions options;
     private final LogId id;
-    private final ReplicaListener listener;
     private final Runnable onEnd;
-    private final ReentrantLock lock = new ReentrantLock(true);
     private final Mailbox mailbox;
     private final ByteBudget inFlight;
     private final StoreLog log;
@@ -50,33 +44,30 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
     private volatile @Nullable ConsensusException over;
     private boolean tickIsScheduled;
 
-    /** @param onEnd is run once, when the replica has closed or failed */
-    LibraryReplica(
-            Shared shared,
-            GroupSpec spec,
-            ReplicaStore store,
-            ReplicaListener listener,
-            Network network,
-            GroupLoop loop,
-            Runnable onEnd) {
-        this.shared = shared;
-        this.id = spec.id();
-        this.listener = listener;
+    /**
+     * Opens a replica, which does nothing before {@link #start}.
+     *
+     * @param onEnd is run once, when the replica has closed or failed
+     */
+    public LibraryReplica(ReplicaOptions options, Network network, Runnable onEnd) {
+        this.options = options;
+        this.id = options.spec().id();
         this.onEnd = onEnd;
-        mailbox = new Mailbox(task -> loop.execute(() -> locked(task)), this::settle, this::failed);
-        inFlight = new ByteBudget(shared.settings().maxInFlight(), shared.inFlight());
-        log = new StoreLog(spec, store, shared.durability(), mailbox, loop::sync);
-        group = new Group(shared, spec, log, listener, network, this);
+        mailbox = new Mailbox(options.executor(), this::settle, this::failed);
+        inFlight = new ByteBudget(options.settings().maxInFlight(), options.catchUp());
+        log = new StoreLog(options.spec(), options.store(), options.durability(), mailbox, options.syncs());
+        group = new Group(options, log, network, mailbox);
         inbox = new Inbox(group, log);
     }
 
     /** Tells the listener what the store remembers. */
-    void start() {
-        shared.electionRate().count(shared.timers().nanos());
+    public void start() {
+        options.electionRate().count(options.timers().nanos());
         mailbox.wake();
     }
 
-    void received(BrokerId from, Message message) {
+    /** Takes a message from a broker of the view. */
+    public void received(BrokerId from, Message message) {
         mailbox.post(() -> {
             if (group.raft().getAddress() == null) {
                 group.viewChanged(); // the message has overtaken the first view
@@ -85,15 +76,15 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         });
     }
 
-    void viewChanged() {
+    /** The {@link Network} shows other brokers or addresses. */
+    public void viewChanged() {
         mailbox.post(group::viewChanged);
     }
 
     /** Periodic upkeep, which costs an idle leader no task. */
-    void housekeep(boolean checkLeader) {
+    public void housekeep(boolean checkLeader) {
         if (group.status().role() instanceof Role.Leader leader) {
-            if (ReplicaGroup.wasLedAloneBetween(
-                    leader.term(), group.spec().lastTerm().getAsLong())) {
+            if (UncleanElection.isLeftBehind(options.spec(), leader.term(), leader.term())) {
                 mailbox.post(group.recovery()::stepDownIfLeftBehind);
             }
         } else if (checkLeader) {
@@ -105,52 +96,11 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         mailbox.post(() -> failed(fault));
     }
 
-    private void locked(Runnable task) {
-        lock.lock();
-        try {
-            task.run();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    @Override
-    public void runOnOwnThread(Runnable task) {
-        shared.threads()
-                .execute(() -> locked(() -> {
-                    try {
-                        if (over == null) {
-                            task.run();
-                        }
-                        if (over == null) {
-                            settle();
-                        }
-                    } catch (RuntimeException | Error fault) {
-                        failed(fault);
-                    }
-                }));
-    }
-
-    @Override
-    public Condition newCondition() {
-        return lock.newCondition();
-    }
-
-    @Override
-    public void after(Duration delay, Runnable task) {
-        shared.timers().after(delay, () -> mailbox.post(task));
-    }
-
-    @Override
-    public void wake() {
-        mailbox.wake();
-    }
-
     private void settle() {
         group.settle();
         if (!tickIsScheduled && group.needsTick()) {
             tickIsScheduled = true;
-            after(TICK, () -> {
+            group.after(TICK, () -> {
                 tickIsScheduled = false;
                 group.tick();
             });
@@ -184,7 +134,7 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
             return Proposal.failed(whyOver());
         }
         int bytes = batch.sizeInBytes();
-        if (!inFlight.take(bytes, shared.settings().overloadTimeout())) {
+        if (!inFlight.take(bytes, options.settings().overloadTimeout())) {
             return Proposal.failed(new ConsensusException.Overloaded("too much of " + id + " waits for its commit"));
         }
         Proposal proposal = new Proposal(new CompletableFuture<>(), new CompletableFuture<>());
@@ -297,7 +247,7 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         if (over == null) {
             LOG.log(System.Logger.Level.ERROR, "replica of " + id + " has failed", fault);
             end(new ConsensusException.ReplicaFailed("replica of " + id + " has failed: " + fault, fault));
-            listener.onFailure(fault);
+            options.listener().onFailure(fault);
         }
     }
 
@@ -307,9 +257,9 @@ final class LibraryReplica implements ReplicaGroup, Group.Threads {
         try {
             group.end(why);
         } finally {
-            shared.threads().execute(() -> {
+            options.executor().execute(() -> {
                 try {
-                    locked(this::awaitLastSync);
+                    awaitLastSync();
                     onEnd.run();
                 } finally {
                     ended.complete(null);

@@ -7,7 +7,7 @@ import org.jgroups.Address;
 import org.jgroups.Message;
 
 /** How a group reaches its replicas on other brokers. Messages may be lost. Safe for use by several threads. */
-interface Network {
+public interface Network {
     /** The brokers that can be reached, this one included; empty before the broker is in a view. */
     Set<BrokerId> reachable();
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Guard: no message leaves before the term is stored, and no acknowledgement before the log is synced. The library leaves that to its
  * {@code Log}, whose default is not to sync. All appends that have queued up share one sync and one answer.
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
 final class Outbox extends Protocol {
     private record Answer(Address leader, long term, AppendResult result) {}

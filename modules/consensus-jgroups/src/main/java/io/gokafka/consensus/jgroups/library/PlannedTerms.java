@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * that election. For a change of voters, the leader is elected again by the old voters, and its first entry names the new voters. One voter
  * changes at a time, and only after a commit in the present term (Raft dissertation, section 4.1).
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
 final class PlannedTerms {
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
@@ -68,7 +68,8 @@ final class PlannedTerms {
             return;
         }
         endChange(refused("the voters " + voters + " are wanted instead"));
-        long deadline = group.now() + group.shared().settings().catchUpTimeout().toNanos();
+        long deadline =
+                group.now() + group.options().settings().catchUpTimeout().toNanos();
         change = new Wish<>(voters, deadline, done);
         voters.stream().filter(voter -> !log.voters().contains(voter)).forEach(group.followers()::awaitAnswer);
     }
@@ -118,7 +119,7 @@ final class PlannedTerms {
         if (!group.followers().hasAll(target)) {
             return;
         }
-        if (!group.shared().health().hasSlowDisk() || !Quorum.isMajority(log.voters(), group.followers()::keepsUp)) {
+        if (!group.options().health().hasSlowDisk() || !Quorum.isMajority(log.voters(), group.followers()::keepsUp)) {
             elect(target, log.voters());
         } else if (log.commitIndex() == log.lastAppended()) {
             group.resign();
@@ -149,14 +150,14 @@ final class PlannedTerms {
     private void rebalance() {
         if (!wantsRebalance()
                 || !group.listener().isFitToLead(log.voters().getFirst())
-                || !group.shared().health().mayHandBackTo(log.voters().getFirst())
+                || !group.options().health().mayHandBackTo(log.voters().getFirst())
                 || !group.followers().counts(log.voters().getFirst())) {
             rebalanceAt = 0;
         } else if (rebalanceAt == 0) {
-            Duration delay = group.shared()
+            Duration delay = group.options()
                     .settings()
                     .rebalanceDelay()
-                    .plus(group.shared().health().handBackTurn());
+                    .plus(group.options().health().handBackTurn());
             rebalanceAt = group.now() + delay.toNanos();
         } else if (group.now() - rebalanceAt >= 0
                 && group.followers().keepsUp(log.voters().getFirst())
@@ -164,12 +165,12 @@ final class PlannedTerms {
             rebalanceAt = 0;
             transfer(
                     log.voters().getFirst(),
-                    group.shared().health().watchHandBack(log.voters().getFirst()));
+                    group.options().health().watchHandBack(log.voters().getFirst()));
         }
     }
 
     private boolean wantsRebalance() {
-        return group.shared().settings().rebalanceLeaders()
+        return group.options().settings().rebalanceLeaders()
                 && !log.voters().getFirst().equals(group.self());
     }
 

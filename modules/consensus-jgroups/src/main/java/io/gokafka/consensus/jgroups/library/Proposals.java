@@ -11,7 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** The proposals of a replica, from their arrival to their commit. For the holder of the group's lock. */
+/** The proposals of a replica, from their arrival to their commit. For the group's thread. */
 final class Proposals {
     static final long ANY_OFFSET = -1;
 
@@ -68,7 +68,7 @@ final class Proposals {
         List<RecordBatch> batches = new ArrayList<>();
         long term = group.raft().currentTerm();
         long offset = log.bounds().endOffset();
-        long room = group.shared().settings().maxMessage();
+        long room = group.options().settings().maxMessage();
         while (!waiting.isEmpty()
                 && (batches.isEmpty() || waiting.getFirst().batch().sizeInBytes() <= room)) {
             Waiting next = waiting.removeFirst();

@@ -1,7 +1,6 @@
 package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.replica.UncleanElection;
 import io.gokafka.raft.rules.LogEnd;
@@ -13,7 +12,7 @@ import java.util.List;
 /**
  * This plugin's side of an {@link UncleanElection}. The library cannot elect without a majority, so the library is given the term and the leader.
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
 final class Recovery implements UncleanElection.Host {
     private final Group group;
@@ -24,17 +23,15 @@ final class Recovery implements UncleanElection.Host {
         this.group = group;
         this.log = log;
         election = new UncleanElection(
-                group.self(), group.spec(), group.shared().settings().voteTimeout(), this);
+                group.self(), group.spec(), group.options().settings().voteTimeout(), this);
     }
 
     UncleanElection election() {
         return election;
     }
 
-    /** Whether an unclean election happened after the log's last term. Such a replica must not help to elect a second leader. */
     boolean isLeftBehind() {
-        long heardOf = Math.max(term(), group.spec().lastTerm().getAsLong());
-        return ReplicaGroup.wasLedAloneBetween(log.bounds().lastTerm(), heardOf);
+        return UncleanElection.isLeftBehind(group.spec(), term(), log.bounds().lastTerm());
     }
 
     void stepDownIfLeftBehind() {
@@ -90,7 +87,7 @@ final class Recovery implements UncleanElection.Host {
 
     @Override
     public void after(Duration delay, Runnable task) {
-        group.threads().after(delay, task);
+        group.after(delay, task);
     }
 
     @Override

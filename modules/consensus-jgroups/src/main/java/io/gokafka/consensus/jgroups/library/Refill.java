@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A blank replica asks its leader for a goal. The leader answers once enough voters have confirmed its term to rule out a later leader.
  * The goal is the end of the leader's log, which has all that the replica can have acknowledged before.
  *
- * <p><b>Threading.</b> For the holder of the group's lock.
+ * <p><b>Threading.</b> For the group's thread.
  */
 final class Refill {
     private final Group group;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the broker knows of a replica. For the holder of the group's lock, except {@link #status}. */
+/** What the broker knows of a replica. For the group's thread, except {@link #status}. */
 final class Reports {
     private final StoreLog log;
     private final ReplicaListener listener;

@@ -8,8 +8,6 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.VotersEntry;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.EntryRun;
-import io.gokafka.api.storage.EntryVerifier;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
@@ -43,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Durability.</b> The library's calls make nothing durable. {@link #requestSync} and {@link #flush} do. This replica
  * counts only up to {@link #durable}. The library logs and forgets some exceptions, so both methods throw the first fault again.
  *
- * <p><b>Threading.</b> For the holder of the group's lock. No thread that calls it is ever interrupted.
+ * <p><b>Threading.</b> For the group's thread. No thread that calls it is ever interrupted.
  */
 final class StoreLog implements Log {
     private record End(long index, long nextOffset) {}
@@ -147,15 +145,6 @@ final class StoreLog implements Log {
         return !ends.isEmpty() && ends.getFirst().index() == commit
                 ? ends.getFirst().nextOffset()
                 : offsetAfter(commit);
-    }
-
-    /** Reads and verifies entries. A damaged entry stops this replica, and is not sent. */
-    EntryRun read(long fromIndex, int maxBytes) {
-        return EntryVerifier.read(log, fromIndex, Long.MAX_VALUE, maxBytes);
-    }
-
-    Snapshot storedSnapshot() {
-        return store.snapshots().load().orElseThrow();
     }
 
     /** A snapshot of the broker's state at a committed index. Not stored yet. */
@@ -309,10 +298,12 @@ final class StoreLog implements Log {
         return this;
     }
 
-    /** The store has a broker's name, and the library compares addresses. A new address equals no other, so nobody gets the vote again. */
+    /** The store has a broker's name, and the library compares addresses. This address equals no real one, so nobody gets the vote again. */
     @Override
     public @Nullable Address votedFor() {
-        return vote.votedFor().map(RaftIds::newAddress).orElse(null);
+        return vote.votedFor()
+                .map(organiser -> RaftIds.addressOf(organiser, -1))
+                .orElse(null);
     }
 
     @Override

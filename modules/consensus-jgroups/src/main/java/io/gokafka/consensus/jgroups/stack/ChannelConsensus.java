@@ -4,9 +4,17 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusContext;
+import io.gokafka.api.consensus.GroupSpec;
+import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Throttles;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.raft.RaftSettings;
+import io.gokafka.raft.replica.AnswerTimes;
 import io.gokafka.raft.replica.BrokerThrottle;
+import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.GroupLoop;
+import io.gokafka.raft.replica.ReplicaOptions;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -38,9 +46,13 @@ public abstract class ChannelConsensus implements Consensus {
             Thread.ofVirtual().name("consensus").factory();
 
     protected final MainChannel channel;
-    protected final SystemTimers timers = SystemTimers.withSlack("consensus-timer");
-    protected final Executor executor = task -> THREADS.newThread(task).start();
-    protected final BrokerThrottle throttle;
+    private final ConsensusContext context;
+    private final RaftSettings settings;
+    private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
+    private final AnswerTimes answerTimes = new AnswerTimes();
+    private final SystemTimers timers = SystemTimers.withSlack("consensus-timer");
+    private final Executor executor = task -> THREADS.newThread(task).start();
+    private final BrokerThrottle throttle;
     private final List<GroupLoop> loops = Stream.generate(() -> new GroupLoop(
                     PooledThreads.of("consensus-round", THREADS_A_LOOP), new ChainedThreads(executor), timers))
             .limit(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_A_LOOP))
@@ -48,9 +60,31 @@ public abstract class ChannelConsensus implements Consensus {
     private final AtomicInteger opened = new AtomicInteger();
     private long rounds;
 
-    protected ChannelConsensus(BrokerId self, MainChannel channel) {
+    protected ChannelConsensus(ConsensusContext context, RaftSettings settings, MainChannel channel) {
+        this.context = context;
+        this.settings = settings;
         this.channel = channel;
-        throttle = new BrokerThrottle(self, timers);
+        throttle = new BrokerThrottle(context.self(), timers);
+    }
+
+    /** The services of a replica that runs on a loop. */
+    protected ReplicaOptions options(GroupSpec spec, ReplicaStore store, ReplicaListener listener, GroupLoop loop) {
+        return new ReplicaOptions(
+                context.self(),
+                spec,
+                store,
+                listener,
+                context.durability(),
+                settings,
+                timers,
+                loop,
+                loop::sync,
+                executor,
+                catchUp,
+                channel.electionRate(),
+                throttle,
+                answerTimes,
+                channel.monitor());
     }
 
     /** The loop for a group that is being opened. */

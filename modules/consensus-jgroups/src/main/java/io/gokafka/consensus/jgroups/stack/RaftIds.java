@@ -40,6 +40,12 @@ public final class RaftIds {
                 .put(VERSION_KEY, new byte[] {(byte) (ZERO + WIRE_VERSION)});
     }
 
+    /** An address that depends only on its arguments, and that no running broker has. */
+    public static Address addressOf(BrokerId broker, long start) {
+        byte[] id = broker.value().getBytes(StandardCharsets.UTF_8);
+        return new ExtendedUUID(broker.value().hashCode(), start).put(ID_KEY, id);
+    }
+
     /** A new address for a broker that can be fenced by its data directory. */
     static Address newAddress(BrokerId broker, UUID directory) {
         return ((ExtendedUUID) newAddress(broker)).put(DIRECTORY_KEY, markOf(directory));

@@ -5,6 +5,7 @@ import static io.gokafka.consensus.jgroups.library.Subject.C;
 import static io.gokafka.consensus.jgroups.library.Subject.VOTERS;
 import static io.gokafka.consensus.jgroups.library.Subject.ack;
 import static io.gokafka.consensus.jgroups.library.Subject.append;
+import static io.gokafka.consensus.jgroups.library.Subject.refusal;
 import static io.gokafka.consensus.jgroups.library.Subject.sentBy;
 import static io.gokafka.consensus.jgroups.library.Subject.vote;
 import static io.gokafka.consensus.jgroups.library.Subject.voteRequest;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jgroups.protocols.raft.AppendEntriesResponse;
 import org.jgroups.protocols.raft.LogEntries;
@@ -217,6 +219,20 @@ class AdapterTest {
         assertTrue(a.notes().contains(new Note.Goal(1, 42, 1)));
     }
 
+    /** Otherwise {@code topics recover} would refuse to run, because the group has a leader. */
+    @Test
+    void leaderResignsWhenOnlyBlankFollowersCouldConfirmIt() {
+        a.winElection(1);
+        a.receive(new Note.GoalWanted(1, 42).on(sentBy(C)));
+        IntStream.range(0, 5).forEach(_ -> a.tick());
+        assertTrue(a.leads());
+
+        a.receive(new Note.GoalWanted(1, 43).on(sentBy(B)));
+        IntStream.range(0, 5).forEach(_ -> a.tick());
+
+        assertFalse(a.leads());
+    }
+
     @Test
     void blankReplicaCountsOnceItHasItsGoal() {
         try (GuardedLibrary blank = new GuardedLibrary(Vote.NONE)) {
@@ -279,11 +295,11 @@ class AdapterTest {
 
         var _ = a.replica().changeVoters(VOTERS.subList(0, 2));
         a.settle();
-        a.receive(ack(C, 2, 1));
+        a.receive(refusal(C, 2, 1));
         assertEquals(VOTERS.subList(0, 2), a.replica().status().voters());
         assertEquals(0, entriesToC.get());
         a.receive(ack(B, 2, 2));
-        a.receive(ack(C, 2, 1));
+        a.receive(refusal(C, 2, 1));
 
         assertEquals(1, entriesToC.get());
     }
@@ -293,6 +309,7 @@ class AdapterTest {
     void onlyVoterTellsALearnerNoCommitBeforeTheSync() {
         try (GuardedLibrary alone = new GuardedLibrary(new Vote(1, Optional.empty()), VOTERS.subList(0, 1))) {
             alone.receive(new Note.Standing(2, true, Optional.empty(), false, true, false, 0).on(sentBy(B)));
+            alone.receive(ack(B, 2, 1));
             List<Long> toldBeyondDurable = new CopyOnWriteArrayList<>();
             alone.onSend = _ -> toldBeyondDurable.add(
                     Math.max(0, alone.toldCommit() - alone.store.log().bounds().durableIndex()));

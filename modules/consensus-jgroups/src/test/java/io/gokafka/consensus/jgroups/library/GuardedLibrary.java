@@ -5,7 +5,6 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.record.RecordBatch;
-import io.gokafka.api.security.Security;
 import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogConfig;
@@ -15,13 +14,12 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.support.SimpleReplicaStore;
+import io.gokafka.consensus.jgroups.JGroupsSettings;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
-import io.gokafka.raft.replica.AnswerTimes;
-import io.gokafka.raft.replica.BrokerHealth;
-import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.GroupLoop;
+import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.replica.Timers;
 import io.gokafka.tck.consensus.RecordingListener;
 import io.gokafka.tck.consensus.TestCluster;
@@ -40,7 +38,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.protocols.raft.InstallSnapshotRequest;
@@ -60,7 +57,14 @@ final class GuardedLibrary extends Subject implements Network, Timers {
     private volatile Map<BrokerId, Address> reachable = Map.of();
     private final Executor executor = task -> threads.add(Thread.ofVirtual().start(task));
     private final GroupLoop loop = new GroupLoop(executor, this);
+    private final Queue<Runnable> timers = new ConcurrentLinkedQueue<>();
     private LibraryReplica replica;
+
+    /** Runs the reads for lagging followers. */
+    volatile Executor reads = executor;
+
+    /** Memory is short once followers hold more than 64 MiB. */
+    final CatchUpBudget budget = new CatchUpBudget(CatchUpBudget.BYTES, 64 << 20);
 
     /** A replica that has a stored vote. */
     GuardedLibrary() {
@@ -96,21 +100,21 @@ final class GuardedLibrary extends Subject implements Network, Timers {
                 return durable;
             }
         };
-        Shared shared = new Shared(
-                VOTERS.getFirst(),
-                Durability.SYNC,
-                JGroupsRaftProvider.KEYS.read(Settings.defaults(), Security.OFF).raft(),
-                this,
-                executor,
-                new ElectionRate(0),
-                new CatchUpBudget(CatchUpBudget.BYTES),
-                new AtomicLong(),
-                new BrokerThrottle(VOTERS.getFirst(), this),
-                new AnswerTimes(),
-                BrokerHealth.UNWATCHED);
         GroupSpec spec = new GroupSpec(TestCluster.GROUP, voters, () -> false, () -> lastTermOfCluster, false);
-        return new LibraryReplica(
-                shared, spec, SimpleReplicaStore.withLog(store, watched), listener, this, loop, () -> {});
+        ReplicaOptions options = new ReplicaOptions(
+                VOTERS.getFirst(),
+                spec,
+                SimpleReplicaStore.withLog(store, watched),
+                listener,
+                Durability.SYNC,
+                JGroupsSettings.of(Settings.defaults()).raft(),
+                this,
+                loop,
+                loop::sync,
+                task -> reads.execute(task),
+                budget,
+                new ElectionRate(0));
+        return new LibraryReplica(options, this, () -> {});
     }
 
     LibraryReplica replica() {
@@ -238,5 +242,15 @@ final class GuardedLibrary extends Subject implements Network, Timers {
     }
 
     @Override
-    public void after(Duration delay, Runnable task) {}
+    public void after(Duration delay, Runnable task) {
+        timers.add(task);
+    }
+
+    /** Fires the timers that are set, though the clock stands still. */
+    void tick() {
+        for (int left = timers.size(); left > 0; left--) {
+            timers.remove().run();
+        }
+        settle();
+    }
 }

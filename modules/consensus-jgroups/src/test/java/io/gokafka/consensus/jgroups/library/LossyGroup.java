@@ -9,12 +9,10 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
 import io.gokafka.raft.RaftSettings;
-import io.gokafka.raft.replica.AnswerTimes;
-import io.gokafka.raft.replica.BrokerHealth;
-import io.gokafka.raft.replica.BrokerThrottle;
 import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ElectionRate;
 import io.gokafka.raft.replica.GroupLoop;
+import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.replica.Timers;
 import io.gokafka.tck.consensus.RecordingListener;
 import io.gokafka.tck.consensus.TestCluster;
@@ -32,10 +30,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.util.Util;
@@ -70,21 +68,22 @@ final class LossyGroup implements Timers, AutoCloseable {
                     true,
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(10));
-            Shared shared = new Shared(
+            Executor threads = Thread::startVirtualThread;
+            GroupLoop loop = new GroupLoop(threads, LossyGroup.this);
+            ReplicaOptions options = new ReplicaOptions(
                     id,
+                    new GroupSpec(TestCluster.GROUP, TestCluster.ids(3), () -> !begun, () -> 0, false),
+                    store,
+                    listener,
                     Durability.SYNC,
                     settings,
                     LossyGroup.this,
-                    task -> Thread.ofVirtual().start(task),
-                    new ElectionRate(nanos()),
+                    loop,
+                    loop::sync,
+                    threads,
                     new CatchUpBudget(CatchUpBudget.BYTES),
-                    new AtomicLong(),
-                    new BrokerThrottle(id, LossyGroup.this),
-                    new AnswerTimes(),
-                    BrokerHealth.UNWATCHED);
-            GroupSpec spec = new GroupSpec(TestCluster.GROUP, TestCluster.ids(3), () -> !begun, () -> 0, false);
-            replica = new LibraryReplica(
-                    shared, spec, store, listener, this, new GroupLoop(shared.threads(), LossyGroup.this), () -> {});
+                    new ElectionRate(nanos()));
+            replica = new LibraryReplica(options, this, () -> {});
         }
 
         @Override

@@ -12,14 +12,14 @@ class SlowNetworkTest {
         try (LossyGroup group = new LossyGroup(1)) {
             group.lossy = false;
             Await.until(
-                    "the first three brokers follow one leader",
+                    "the first three brokers follow one leader, and none is blank",
                     () -> leader(group).isPresent()
                             && group.nodes().stream()
                                     .limit(3)
-                                    .allMatch(node -> node.replica.status().commitIndex() > 0));
+                                    .allMatch(node -> node.replica.hasCaughtUp()));
             LossyGroup.Node first = leader(group).orElseThrow();
 
-            group.latency = Duration.ofSeconds(1);
+            group.latency = Duration.ofMillis(500); // a round trip takes ten vote timeouts
             group.cutOff(Set.of(first.id));
 
             Await.until(

@@ -146,6 +146,12 @@ abstract class Subject implements AutoCloseable {
                         new AppendEntriesResponse(term, new AppendResult(AppendResult.Result.OK, index)));
     }
 
+    /** The follower's log ends at the index, before the entry that the leader has compared. */
+    static Message refusal(Address follower, long term, long lastIndex) {
+        AppendResult result = new AppendResult(AppendResult.Result.FAIL_ENTRY_NOT_FOUND, lastIndex);
+        return sentBy(follower).putHeader(GuardedRaft.ID, new AppendEntriesResponse(term, result));
+    }
+
     static Message voteRequest(Address organiser, long term, long lastTerm) {
         return new Note.Candidacy(lastTerm, false)
                 .on(sentBy(organiser).putHeader(GuardedElection.ID, new VoteRequest(term)));

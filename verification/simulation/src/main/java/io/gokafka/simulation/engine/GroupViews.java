@@ -1,4 +1,4 @@
-package io.gokafka.simulation.world;
+package io.gokafka.simulation.engine;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.raft.replica.RaftReplica;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Tells a replica which other replicas are reachable, and judges each view by the same functions as the adapter to JGroups. */
-public final class GroupViews {
+final class GroupViews {
     private final BrokerId self;
     private final Supplier<RaftReplica> replica;
     private List<BrokerId> replicas;
@@ -22,20 +22,20 @@ public final class GroupViews {
     private Optional<Object> leader = Optional.empty();
 
     /** Without a view yet. */
-    public GroupViews(BrokerId self, List<BrokerId> replicas, Supplier<RaftReplica> replica) {
+    GroupViews(BrokerId self, List<BrokerId> replicas, Supplier<RaftReplica> replica) {
         this.self = self;
         this.replicas = replicas;
         this.replica = replica;
     }
 
     /** Takes the reachable brokers, this one included, each with a value that tells one start of the broker from the next. */
-    public void changed(Map<BrokerId, Object> incarnations) {
+    void changed(Map<BrokerId, Object> incarnations) {
         view = incarnations;
         passUp();
     }
 
     /** See {@link io.gokafka.raft.replica.GroupTransport#replicas}. */
-    public void replicas(List<BrokerId> now) {
+    void replicas(List<BrokerId> now) {
         if (!now.equals(replicas)) {
             replicas = now;
             if (!view.isEmpty()) {
@@ -45,7 +45,7 @@ public final class GroupViews {
     }
 
     /** See {@link io.gokafka.raft.replica.GroupTransport#leaderIs}. */
-    public void leaderIs(Optional<BrokerId> now) {
+    void leaderIs(Optional<BrokerId> now) {
         leader = now.map(view::get);
     }
 

@@ -1,0 +1,76 @@
+package io.gokafka.consensus.jgroups.library;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.raft.replica.CatchUpBudget;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/** The messages that one follower has not acknowledged yet, counted against the broker's memory. For the group's thread. */
+final class Window {
+    /**
+     * The transport's queue has no limit in bytes, so on a slow link a message keeps its memory long after the follower seems silent. Only
+     * after this time does it count as lost.
+     */
+    private static final long LOST_AFTER_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** @param share null for new entries, which were not read from the log */
+    private record Sent(long lastIndex, int bytes, CatchUpBudget.@Nullable Share share, long at) {}
+
+    private final BrokerId follower;
+    private final CatchUpBudget budget;
+    private final Deque<Sent> messages = new ArrayDeque<>();
+    private long bytes;
+
+    Window(BrokerId follower, CatchUpBudget budget) {
+        this.follower = follower;
+        this.budget = budget;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    boolean isEmpty() {
+        return messages.isEmpty();
+    }
+
+    /** The age of the oldest message; 0 when there is none. */
+    long unansweredNanos(long now) {
+        return messages.isEmpty() ? 0 : now - messages.getFirst().at();
+    }
+
+    /** @param share the reservation under which the message was read, which the window gives back; null for new entries */
+    void add(long lastIndex, int size, CatchUpBudget.@Nullable Share share, long now) {
+        messages.addLast(new Sent(lastIndex, size, share, now));
+        bytes += size;
+        if (share == null) {
+            budget.holdFor(follower, size);
+        } else {
+            share.resize(size);
+        }
+    }
+
+    void releaseUpTo(long index) {
+        while (!messages.isEmpty() && messages.getFirst().lastIndex() <= index) {
+            releaseFirst();
+        }
+    }
+
+    void releaseLost(long now) {
+        while (unansweredNanos(now) > LOST_AFTER_NANOS) {
+            releaseFirst();
+        }
+    }
+
+    private void releaseFirst() {
+        Sent first = messages.removeFirst();
+        bytes -= first.bytes();
+        if (first.share() == null) {
+            budget.holdFor(follower, -first.bytes());
+        } else {
+            first.share().giveBack();
+        }
+    }
+}
