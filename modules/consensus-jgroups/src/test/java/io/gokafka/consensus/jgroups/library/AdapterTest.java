@@ -5,7 +5,6 @@ import static io.gokafka.consensus.jgroups.library.Subject.C;
 import static io.gokafka.consensus.jgroups.library.Subject.VOTERS;
 import static io.gokafka.consensus.jgroups.library.Subject.ack;
 import static io.gokafka.consensus.jgroups.library.Subject.append;
-import static io.gokafka.consensus.jgroups.library.Subject.refusal;
 import static io.gokafka.consensus.jgroups.library.Subject.sentBy;
 import static io.gokafka.consensus.jgroups.library.Subject.vote;
 import static io.gokafka.consensus.jgroups.library.Subject.voteRequest;
@@ -14,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.Proposal;
 import io.gokafka.api.record.Hole;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.StorageException;
@@ -25,16 +25,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jgroups.Message;
 import org.jgroups.protocols.raft.AppendEntriesResponse;
 import org.jgroups.protocols.raft.LogEntries;
+import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.protocols.raft.election.VoteRequest;
 import org.jgroups.protocols.raft.election.VoteResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the plugin adds to the library: durability, blank replicas, holes and bounds. */
+/** What the plugin adds to the library: durability, holes and bounds. */
 class AdapterTest {
     private static final List<BrokerId> FOUR =
             Stream.concat(VOTERS.stream(), Stream.of(new BrokerId("d"))).toList();
@@ -144,6 +145,45 @@ class AdapterTest {
         assertEquals(List.of(new Vote(4, RaftIds.brokerOf(B))), storedAtAnswer);
     }
 
+    @Test
+    void entriesAreDurableBeforeAVoteMentionsThem() {
+        List<Long> durableAtVote = new CopyOnWriteArrayList<>();
+        a.onSend = message -> {
+            if (message.getHeader(GuardedElection.ID) instanceof VoteResponse) {
+                durableAtVote.add(a.store.log().bounds().durableIndex());
+            }
+        };
+        a.beforeAppend = () -> a.post(voteRequest(C, 2, 1));
+
+        a.receive(append(B, 1, 0, 0, 0, 1));
+
+        assertEquals(List.of(1L), durableAtVote);
+    }
+
+    @Test
+    void proposalFailsWhenAnotherLeaderCommitsItsIndex() {
+        a.winElection(1);
+        Proposal proposal = a.replica().propose(RecordBatch.at(Batches.of(0, "value")));
+        a.settle();
+
+        a.receive(append(C, 2, 0, 0, 2, 2, 2));
+
+        assertEquals(2, a.commitIndex());
+        assertTrue(proposal.committed().isCompletedExceptionally());
+    }
+
+    @Test
+    void damagedEntryCountsAsNotSent() {
+        Message damaged = append(B, 1, 0, 0, 0, 1);
+        LogEntry entry = damaged.<LogEntries>getObject().iterator().next();
+        entry.command()[entry.offset() + entry.length() - 2] ^= 1;
+
+        a.receive(damaged);
+
+        assertEquals(List.of(), a.listener.failures());
+        assertEquals(List.of(0L, 0L), List.of(a.lastIndex(), a.acknowledged()));
+    }
+
     /** B votes, loses its disk, and acknowledges an entry to the old leader before C votes. */
     @Test
     void withFourVotersOnlyTheRecountNamesTheLeader() {
@@ -199,56 +239,6 @@ class AdapterTest {
     }
 
     @Test
-    void acknowledgementOfABlankReplicaCommitsNothing() {
-        a.winElection(1);
-
-        a.receive(new Note.Uncounted().on(ack(C, 1, 1)));
-
-        assertEquals(0, a.commitIndex());
-    }
-
-    /** A and the blank C are a majority, but B and C's lost disk may have elected a later leader. */
-    @Test
-    void blankReplicaGetsItsGoalOnlyAfterTheOtherVotersHaveConfirmedTheLeader() {
-        a.winElection(1);
-
-        a.receive(new Note.GoalWanted(1, 42).on(sentBy(C)));
-        assertFalse(a.notes().contains(new Note.Goal(1, 42, 1)));
-        a.receive(new Note.Confirmed(1, 1).on(sentBy(B)));
-
-        assertTrue(a.notes().contains(new Note.Goal(1, 42, 1)));
-    }
-
-    /** Otherwise {@code topics recover} would refuse to run, because the group has a leader. */
-    @Test
-    void leaderResignsWhenOnlyBlankFollowersCouldConfirmIt() {
-        a.winElection(1);
-        a.receive(new Note.GoalWanted(1, 42).on(sentBy(C)));
-        IntStream.range(0, 5).forEach(_ -> a.tick());
-        assertTrue(a.leads());
-
-        a.receive(new Note.GoalWanted(1, 43).on(sentBy(B)));
-        IntStream.range(0, 5).forEach(_ -> a.tick());
-
-        assertFalse(a.leads());
-    }
-
-    @Test
-    void blankReplicaCountsOnceItHasItsGoal() {
-        try (GuardedLibrary blank = new GuardedLibrary(Vote.NONE)) {
-            blank.receive(append(B, 1, 0, 0, 1, 1));
-            blank.receive(new Note.Goal(1, blank.nanos() + 1, 1).on(sentBy(B))); // meant for the lost disk
-            blank.receive(new Note.Goal(1, blank.nanos(), 2).on(sentBy(B)));
-            assertEquals(Vote.NONE, blank.store.votes().load());
-            assertTrue(blank.notes().contains(new Note.Uncounted()));
-
-            blank.receive(append(B, 1, 1, 1, 1, 1));
-
-            assertEquals(new Vote(1, RaftIds.brokerOf(B)), blank.store.votes().load());
-        }
-    }
-
-    @Test
     void followerHasCaughtUpOnceItHasWhatTheLeaderHadCommitted() {
         a.receive(append(B, 1, 0, 0, 3, 1, 1));
         assertFalse(a.replica().hasCaughtUp());
@@ -264,44 +254,6 @@ class AdapterTest {
         a.receive(append(B, 2, 0, 0, 0, 1));
 
         assertFalse(a.replica().hasCaughtUp());
-    }
-
-    @Test
-    void blankReplicaHasNotCaughtUpBeforeItCounts() {
-        try (GuardedLibrary blank = new GuardedLibrary(Vote.NONE)) {
-            blank.receive(append(B, 1, 0, 0, 1, 1));
-            assertFalse(blank.replica().hasCaughtUp());
-
-            blank.receive(new Note.Goal(1, blank.nanos(), 1).on(sentBy(B)));
-
-            assertTrue(blank.replica().hasCaughtUp());
-        }
-    }
-
-    /** If only C had A's entry when A is lost, C would refuse B its vote. C is no voter, so nobody could be elected. */
-    @Test
-    void removedVoterGetsItsRemovalOnlyAfterTheCommit() {
-        a.winElection(1);
-        a.receive(ack(B, 1, 1));
-        a.receive(ack(C, 1, 1));
-        AtomicLong entriesToC = new AtomicLong();
-        a.onSend = message -> {
-            if (message.getHeader(GuardedElection.ID) instanceof VoteRequest) {
-                a.post(vote(message.getDest(), 2, 1, 1));
-            } else if (C.equals(message.getDest()) && message.getHeader(GuardedRaft.ID) != null) {
-                entriesToC.addAndGet(message.<LogEntries>getObject().size());
-            }
-        };
-
-        var _ = a.replica().changeVoters(VOTERS.subList(0, 2));
-        a.settle();
-        a.receive(refusal(C, 2, 1));
-        assertEquals(VOTERS.subList(0, 2), a.replica().status().voters());
-        assertEquals(0, entriesToC.get());
-        a.receive(ack(B, 2, 2));
-        a.receive(refusal(C, 2, 1));
-
-        assertEquals(1, entriesToC.get());
     }
 
     /** The library commits an only voter's entries as it appends them, and its next message tells that commit index. */

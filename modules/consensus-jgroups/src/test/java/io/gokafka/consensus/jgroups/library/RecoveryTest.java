@@ -68,6 +68,19 @@ class RecoveryTest {
         assertEquals(1, a.acknowledged());
     }
 
+    /** B's commit index waits for this replica's fsync when C replaces the entries. */
+    @Test
+    void commitIndexOfTheFormerLeaderDoesNotCoverTheReplacedEntries() {
+        a.beforeAppend = () -> {
+            a.beforeAppend = () -> {};
+            a.post(append(C, UNCLEAN_TERM, 1, 1, 1, UNCLEAN_TERM, UNCLEAN_TERM));
+        };
+
+        a.receive(append(B, 1, 0, 0, 3, 1, 1, 1));
+
+        assertEquals(List.of(3L, 1L), List.of(a.acknowledged(), a.commitIndex()));
+    }
+
     @Test
     void logThatBeginsAfterTheEndOfTheNewLeadersLogHasDiverged() {
         a.receive(append(B, 1, 0, 0, 5, 1, 1, 1, 1, 1));

@@ -14,9 +14,7 @@ class SlowNetworkTest {
             Await.until(
                     "the first three brokers follow one leader, and none is blank",
                     () -> leader(group).isPresent()
-                            && group.nodes().stream()
-                                    .limit(3)
-                                    .allMatch(node -> node.replica.hasCaughtUp()));
+                            && group.nodes().stream().limit(3).allMatch(node -> node.replica.hasCaughtUp()));
             LossyGroup.Node first = leader(group).orElseThrow();
 
             group.latency = Duration.ofMillis(500); // a round trip takes ten vote timeouts
