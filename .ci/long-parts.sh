@@ -3,7 +3,7 @@
 
 long_parts=(
   long-units long-brokers long-clients test-broker hostile-load upgrades planned-work kafka kafka-tests safety search simulation
-  attacks tls-attacks ordered-queues jgroups-raft jgroups-raft-attacks downtime power-cuts year
+  attacks tls-attacks ordered-queues builtin builtin-simulation builtin-attacks downtime power-cuts year
   examples containers kubernetes macos windows arm release
 )
 
@@ -69,20 +69,23 @@ part_search() {
   step verification/harness/src/safety/break-rules.sh -n -s all
 }
 
-part_simulation() {
-  step ./simulate --threads 2 --first 1001 --seeds 150
-  step ./simulate --threads 2 --first 1001 --seeds 50 --queues
-  step ./simulate --threads 2 --first 1001 --seeds 50 --ordered
-  step ./simulate --seeds 1 --ordered --large
-  step ./simulate --threads 2 --first 1001 --seeds 50 --downtime
-  step ./simulate --threads 2 --first 1001 --seeds 50 --schedules
-  step ./simulate --threads 2 --first 1001 --seeds 50 --limits
-  step ./simulate --threads 2 --first 1001 --seeds 100 --backups
-  step ./simulate --threads 2 --first 1001 --seeds 100 --tiering
-  step ./simulate --threads 2 --first 1001 --seeds 50 --first-starts
-  step ./simulate --threads 2 --first 1001 --seeds 500 --mistakes
-  step ./simulate --threads 2 --first 1001 --seeds 1000 --one-partition
+simulations() { # ENGINE
+  local run=(./simulate --consensus "$1" --threads 2 --first 1001)
+  step "${run[@]}" --seeds 150
+  step "${run[@]}" --seeds 50 --queues
+  step "${run[@]}" --seeds 50 --ordered
+  step ./simulate --consensus "$1" --seeds 1 --ordered --large
+  step "${run[@]}" --seeds 50 --downtime
+  step "${run[@]}" --seeds 50 --schedules
+  step "${run[@]}" --seeds 50 --limits
+  step "${run[@]}" --seeds 100 --backups
+  step "${run[@]}" --seeds 100 --tiering
+  step "${run[@]}" --seeds 50 --first-starts
+  step "${run[@]}" --seeds 500 --mistakes
+  step "${run[@]}" --seeds 1000 --one-partition
 }
+part_simulation() { simulations jgroups-raft; }
+part_builtin-simulation() { simulations builtin; }
 
 part_attacks() {
   # Damage, losses of power, killed leaders, clocks that jump, a lost disk and moves are all in this seed.
@@ -117,7 +120,7 @@ part_ordered-queues() {
   attack 3 "${run[@]}" --duration 3m --rate 700 --jobs 100000
 }
 
-part_jgroups-raft() {
+part_builtin() {
   local features=(
     BackupIT RestoreUnderClientsIT SecuredBackupIT MigrationIT 'Standby*IT' 'Tier*IT'
     ThrottledMoveIT GrowAndShrinkIT BalanceIT RecoverIT RejoinIT DiskMistakesIT '*RepairIT' DiskFullIT StorageToolsIT
@@ -125,12 +128,12 @@ part_jgroups-raft() {
     GroupIT CompactionIT FollowerReadIT RegistryKillIT SecuritySwitchIT KafkaToolsIT DailyWorkIT TourIT
   )
   maven_tests ./mvnw verify -T1 -Plong -pl distribution -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-    -Dgokafka.consensus=jgroups-raft -Dit.test="$(IFS=,; echo "${features[*]}")"
+    -Dgokafka.consensus=builtin -Dit.test="$(IFS=,; echo "${features[*]}")"
 }
 
-part_jgroups-raft-attacks() {
+part_builtin-attacks() {
   # Four or five brokers fill two cores, so a broker's start can take a minute. With TLS, so many brokers would be too slow to judge.
-  local seed run=(--processors 0 --consensus jgroups-raft --equal-within 4m)
+  local seed run=(--processors 0 --consensus builtin --equal-within 4m)
   # Together, the schedules of these seeds have each kind of fault.
   for seed in 10 201 1395 2272 2430; do
     attack $seed "${run[@]}" --duration 60s --plain
@@ -145,7 +148,7 @@ part_downtime() {
   attack 2 "${run[@]}"
   attack 0 "${run[@]}" --faults $network --tls
   attack 1 "${run[@]}" --faults $network --brokers 5
-  attack 3 "${run[@]}" --faults all,-silent-for-clients,-planned-work --consensus jgroups-raft
+  attack 3 "${run[@]}" --faults all,-silent-for-clients,-planned-work --consensus builtin
   attack 4 "${run[@]}" --faults broken-link,slow-drain --storage file
 }
 

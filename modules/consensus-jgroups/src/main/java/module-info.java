@@ -1,5 +1,5 @@
 /**
- * Two consensus plugins on one JGroups channel a broker, which gives membership, failure detection and messages. {@code jgroups} runs
+ * Two consensus plugins on one JGroups channel a broker, which gives membership, failure detection and messages. {@code jgroups}, also called {@code builtin}, runs
  * the Raft groups of {@code io.gokafka.raft}, and {@code jgroups-raft} runs those of the library JGroups-raft; see {@code docs/development/consensus.md}.
  *
  * <p>Nothing is exported: the broker finds each provider by its name.

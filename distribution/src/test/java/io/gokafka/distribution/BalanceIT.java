@@ -50,13 +50,13 @@ class BalanceIT {
     /** In the end, every copy of the records is one that an empty disk has got from the other brokers. */
     @Test
     void emptyDisksAreFilledAgain() throws Exception {
-        replaceEachDisk("consensus=jgroups");
+        replaceEachDisk("consensus=jgroups-raft");
     }
 
     @Test
     @Tag("long")
     void emptyDisksAreFilledAgainWithTheOtherConsensus() throws Exception {
-        replaceEachDisk("consensus=jgroups-raft");
+        replaceEachDisk("consensus=builtin");
     }
 
     private void replaceEachDisk(String consensus) throws Exception {

@@ -122,13 +122,12 @@ public final class BrokerNode extends BrokerProcess {
         launch(builder);
     }
 
-    /** Both shipped plugins have the same settings under their own names. A member's directory remembers the consensus. */
+    /** A member's directory remembers the consensus. */
     private List<String> settingsWithConsensus() {
         if (consensus == null || settings.stream().anyMatch(s -> s.startsWith("consensus="))) {
             return settings;
         }
         List<String> all = new ArrayList<>(settings);
-        all.replaceAll(s -> s.replace("consensus.jgroups.", "consensus." + consensus + "."));
         if (Files.notExists(data().resolve("broker.properties"))) {
             all.add("consensus=" + consensus);
         }

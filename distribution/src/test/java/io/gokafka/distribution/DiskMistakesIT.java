@@ -40,7 +40,7 @@ class DiskMistakesIT {
     @Test
     @Tag("long")
     void backupRunsOnlyAsAForkWithTheOtherPlugins() throws Exception {
-        drill("storage=file", "consensus=jgroups-raft");
+        drill("storage=file", "consensus=builtin");
     }
 
     private void drill(String... settings) throws Exception {

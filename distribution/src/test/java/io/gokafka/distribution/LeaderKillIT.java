@@ -37,11 +37,11 @@ class LeaderKillIT {
     /** In CI, {@code KafkaLeaderKillIT} and {@code TourIT} kill leaders with the default plugins. */
     @Test
     void everyAcknowledgedRecordIsThereOnceAndInOrder() throws Exception {
-        killLeaders("storage=file", "consensus=jgroups-raft");
+        killLeaders("storage=file", "consensus=builtin");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"storage=file", "consensus=jgroups-raft", "storage=rocksdb"})
+    @ValueSource(strings = {"storage=file", "consensus=builtin", "storage=rocksdb"})
     @Tag("long")
     void theSameWithTheOtherCombinations(String plugin) throws Exception {
         killLeaders(plugin);

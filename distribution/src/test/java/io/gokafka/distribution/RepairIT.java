@@ -32,7 +32,7 @@ class RepairIT {
     private static final int DAMAGES = Integer.getInteger("repair.damages", 4);
 
     /** Each repair ends when the repaired replica leads again. */
-    static final String QUICK_RETURN = "consensus.jgroups.rebalance-delay=500ms";
+    static final String QUICK_RETURN = "consensus.rebalance-delay=500ms";
 
     @TempDir
     Path directory;

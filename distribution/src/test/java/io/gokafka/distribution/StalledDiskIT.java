@@ -63,7 +63,7 @@ class StalledDiskIT {
     @Test
     @Tag("long")
     void leaderGivesWayWithTheOtherPlugins() throws Exception {
-        stallLeader("storage=file", "consensus=jgroups-raft");
+        stallLeader("storage=file", "consensus=builtin");
     }
 
     private void stallLeader(String... settings) throws Exception {

@@ -23,6 +23,7 @@ public enum Timing {
     List<String> settings() {
         return switch (this) {
             case PRODUCTION -> List.of();
+            // Released versions know only these older names, and each plugin reads its own.
             case RELAXED ->
                 List.of(
                         "avoid-suspect-brokers=false",

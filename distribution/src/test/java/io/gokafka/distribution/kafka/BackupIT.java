@@ -58,13 +58,13 @@ final class BackupIT {
     @Test
     @Tag("ci")
     void everyBackupUnderTransfersAndKillsRestoresToTheRightTotal() throws Exception {
-        restoreAcrossPlugins("jgroups", "jgroups-raft");
+        restoreAcrossPlugins("builtin", "jgroups-raft");
     }
 
     @Test
     @Tag("long")
-    void theSameFromJGroupsRaftIntoTheDefaultConsensus() throws Exception {
-        restoreAcrossPlugins("jgroups-raft", "jgroups");
+    void theSameFromJGroupsRaftIntoTheBuiltInEngine() throws Exception {
+        restoreAcrossPlugins("jgroups-raft", "builtin");
     }
 
     private void restoreAcrossPlugins(String from, String into) throws Exception {

@@ -41,7 +41,7 @@ class GracefulStopIT {
     private volatile boolean isOver;
 
     @ParameterizedTest
-    @ValueSource(strings = {"jgroups", "jgroups-raft"})
+    @ValueSource(strings = {"jgroups-raft", "builtin"})
     void eachResponseNamesALeaderAndKafkaGoGetsItsRefresh(String consensus) throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 TestCluster cluster = TestCluster.ofThree(directory, "consensus=" + consensus)) {

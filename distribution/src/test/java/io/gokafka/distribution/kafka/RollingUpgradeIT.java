@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A cluster of a released version is upgraded with its feature level held, rolled back, and upgraded for good. Each change goes broker by broker,
@@ -60,12 +62,45 @@ class RollingUpgradeIT {
         upgradeAndRollBack(release, consensus);
     }
 
+    /** The broker with the lowest name proposes the cluster, and here either version gets that part. */
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(ints = {0, 1})
+    void foundersOfDifferentVersionsFormAClusterOnTheBuiltInEngine(int releasedNode) throws Exception {
+        try (TestCluster cluster = new TestCluster(folder)) {
+            List<BrokerNode> founders = List.of(cluster.add(), cluster.add(), cluster.add());
+            founders.get(releasedNode).use(Release.FORMAT_6.image());
+            String all = founders.stream().map(BrokerNode::grpc).collect(Collectors.joining(","));
+            for (BrokerNode founder : founders) {
+                founder.start("--join-addr", all);
+            }
+            founders.forEach(cluster::awaitReady);
+
+            assertAllRun("jgroups", cluster);
+        }
+    }
+
+    /** Each start logs its plugin. */
+    private static void assertAllRun(String consensus, TestCluster cluster) {
+        Pattern start = Pattern.compile("plugin consensus ([\\w-]+)");
+        for (BrokerNode node : cluster.nodes()) {
+            List<String> plugins = start.matcher(node.logText())
+                    .results()
+                    .map(match -> match.group(1))
+                    .distinct()
+                    .toList();
+            assertEquals(List.of(consensus), plugins, node::logText);
+        }
+    }
+
     private void upgradeAndRollBack(Release release, String consensus) throws Exception {
         Image released = release.image();
         boolean hasSharedLog = release.level >= FeatureLevel.STANDBY.number();
         List<String> settings = new ArrayList<>(SampleBackup.settings(release.level, folder));
         settings.addAll(SampleTeam.settings(release.level, folder));
-        settings.add("consensus=" + consensus);
+        if (!consensus.equals("jgroups")) { // the released default has to survive without a setting
+            settings.add("consensus=" + consensus);
+        }
         try (TestCluster cluster = new TestCluster(folder, settings.toArray(String[]::new));
                 TestCluster other = new TestCluster(Files.createDirectory(folder.resolve("source")))) {
             cluster.add().use(released);
@@ -124,6 +159,7 @@ class RollingUpgradeIT {
             }
             cluster.nodes().forEach(RollingUpgradeIT::assertNoRepair);
             assertNewDiskGetsStorage(release.defaultStorage(), cluster);
+            assertAllRun(consensus, cluster);
         }
     }
 

@@ -25,7 +25,7 @@ class SuspectBrokerIT {
     @Test
     @Tag("ci")
     void isNamedAndLeadsNothing() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory, "consensus.jgroups.rebalance-delay=100ms")) {
+        try (TestCluster cluster = TestCluster.ofThree(directory, "consensus.rebalance-delay=100ms")) {
             BrokerNode sick = makeSuspect(cluster);
 
             Await.until(
@@ -39,7 +39,7 @@ class SuspectBrokerIT {
     @Test
     @Tag("long")
     void leadsAgainWhenItHasBeenWell() throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(directory, "consensus=jgroups-raft")) {
+        try (TestCluster cluster = TestCluster.ofThree(directory, "consensus=builtin")) {
             BrokerNode sick = makeSuspect(cluster);
 
             awaitLeader(cluster, sick);

@@ -125,13 +125,13 @@ final class TieredHistoryIT {
     @Test
     @Tag("long")
     void fullFollowersTakeTheUncommittedRecordsThatStandBeforeTheUploads() throws Exception {
-        fillFollowers("jgroups", "file");
+        fillFollowers("jgroups-raft", "file");
     }
 
     @Test
     @Tag("long")
     void fullFollowersDoTheSameWithTheOtherPlugins() throws Exception {
-        fillFollowers("jgroups-raft", "rocksdb");
+        fillFollowers("builtin", "rocksdb");
     }
 
     private void fillFollowers(String consensus, String storage) throws Exception {

@@ -44,12 +44,12 @@ final class TieringIT {
     @Test
     @Tag("ci")
     void aRefilledBrokerServesTheWholeHistoryOnEitherStorage() throws Exception {
-        tierAndRefill("jgroups", "file", "rocksdb");
+        tierAndRefill("jgroups-raft", "file", "rocksdb");
     }
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"jgroups, rocksdb, file", "jgroups-raft, file, rocksdb", "jgroups-raft, rocksdb, file"})
+    @CsvSource({"jgroups-raft, rocksdb, file", "builtin, file, rocksdb", "builtin, rocksdb, file"})
     void theSameWithOtherPlugins(String consensus, String storage, String otherStorage) throws Exception {
         tierAndRefill(consensus, storage, otherStorage);
     }

@@ -38,7 +38,10 @@ class ReleasedIT {
     private static final boolean RELEASES = Boolean.getBoolean("gokafka.release");
 
     private static final Pattern COMPLETED_FLAG = Pattern.compile("__gokafka_in ([a-z -]+)' -l (\\S+)");
-    private static final Pattern DOCUMENTED_SETTING = Pattern.compile("(?m)^#([a-z0-9.-]+)=");
+
+    /** A key, or an older name in the description of a key. */
+    private static final Pattern DOCUMENTED_SETTING =
+            Pattern.compile("(?m)(?:^#(?=[a-z0-9.-]+=)| (?=consensus\\.jgroups))([a-z0-9.-]*[a-z0-9])");
 
     private static List<Class<?>> typesOfTestBroker = List.of();
 

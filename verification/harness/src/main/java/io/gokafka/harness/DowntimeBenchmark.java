@@ -25,7 +25,7 @@ import java.util.Set;
 
 /** The command {@code benchmarks/downtime}. Exit codes: 0 all was measured, 1 a run could not be made, 2 wrong usage. JCommander sets the fields. */
 public final class DowntimeBenchmark {
-    private static final List<String> CONTENDERS = List.of("kafka", "gokafka", "gokafka-jgroups-raft");
+    private static final List<String> CONTENDERS = List.of("kafka", "gokafka", "gokafka-builtin");
     private static final Setup SETUP = new Setup(3, false, Setup.OF_THE_MACHINE);
     private static final Duration DURATION = Duration.ofSeconds(15);
 
@@ -34,7 +34,7 @@ public final class DowntimeBenchmark {
 
     @Parameter(
             names = "--contenders",
-            description = "the columns: kafka, gokafka or gokafka-jgroups-raft, separated by commas")
+            description = "the columns: kafka, gokafka or gokafka-builtin, separated by commas")
     private String contenders = "kafka,gokafka";
 
     @Parameter(names = "--faults", description = "the rows, separated by commas; -NAME leaves one out")
@@ -157,7 +157,7 @@ public final class DowntimeBenchmark {
             return new KafkaBrokers(
                     Environment.ROOT.resolve("benchmarks/harness/target/kafka-broker"), folder, network, library);
         }
-        String consensus = contender.equals("gokafka") ? "jgroups" : "jgroups-raft";
+        String consensus = contender.equals("gokafka") ? "jgroups-raft" : "jgroups";
         var environment = new Environment(Environment.ROOT, image.toAbsolutePath(), false, library, consensus, false);
         return new GokafkaBrokers(new Cluster(environment.forDowntime(folder, _ -> true, SETUP), network));
     }

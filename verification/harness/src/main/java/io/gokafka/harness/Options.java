@@ -88,8 +88,8 @@ final class Options {
             description = "what brokers keep their logs in: file, rocksdb, or mixed (every other broker on each)")
     String storage = "rocksdb";
 
-    @Parameter(names = "--consensus", description = "the brokers' consensus plugin: jgroups or jgroups-raft")
-    String consensus = "jgroups";
+    @Parameter(names = "--consensus", description = "the brokers' consensus plugin: jgroups-raft or builtin")
+    String consensus = "jgroups-raft";
 
     @Parameter(names = "--image", description = "the folder of the image that is attacked")
     Path image = Environment.ROOT.resolve("distribution/target/gokafka");

@@ -17,7 +17,7 @@ record KafkaSettings(KafkaConfig broker, Map<String, Object> controller) {
             Map.entry("num.partitions", "default-partitions"),
             Map.entry("default.replication.factor", "default-replication-factor"),
             Map.entry("auto.create.topics.enable", "auto-create-topics"),
-            Map.entry("auto.leader.rebalance.enable", "consensus.jgroups.rebalance-leaders"),
+            Map.entry("auto.leader.rebalance.enable", "consensus.rebalance-leaders"),
             Map.entry("fetch.max.bytes", "kafka-max-fetch-bytes"),
             Map.entry("offsets.topic.num.partitions", "offsets-topic-partitions"),
             Map.entry("transaction.state.log.num.partitions", "transactions-topic-partitions"),

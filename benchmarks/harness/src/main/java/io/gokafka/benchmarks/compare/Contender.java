@@ -23,8 +23,8 @@ enum Contender {
     GOKAFKA_FILE("gokafka, file"),
     /** With {@code storage=rocksdb}: synced. Measured only when it is named. */
     GOKAFKA_ROCKSDB("gokafka, rocksdb"),
-    /** With {@code consensus=jgroups-raft}: synced. Measured only when it is named. */
-    GOKAFKA_JGROUPS_RAFT("gokafka, jgroups-raft");
+    /** With {@code consensus=builtin}: synced. Measured only when it is named. */
+    GOKAFKA_BUILTIN("gokafka, builtin");
 
     private static final int BROKERS = 3;
 
@@ -79,7 +79,7 @@ enum Contender {
                     case GOKAFKA -> Map.<String, String>of();
                     case GOKAFKA_FILE -> Map.of("storage", "file");
                     case GOKAFKA_ROCKSDB -> Map.of("storage", "rocksdb");
-                    case GOKAFKA_JGROUPS_RAFT -> Map.of("consensus", "jgroups-raft");
+                    case GOKAFKA_BUILTIN -> Map.of("consensus", "jgroups");
                 });
         boolean isKafka = this == KAFKA || this == KAFKA_SYNCED;
         if (quickRetention) {

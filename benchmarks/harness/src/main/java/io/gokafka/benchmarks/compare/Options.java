@@ -20,7 +20,7 @@ final class Options implements Command.Options {
     @Parameter(
             names = "--contenders",
             description =
-                    "who is compared, separated by commas; gokafka-file, gokafka-rocksdb and gokafka-jgroups-raft are three more")
+                    "who is compared, separated by commas; gokafka-file, gokafka-rocksdb and gokafka-builtin are three more")
     List<String> contenders = Contender.usual();
 
     @Parameter(
@@ -111,7 +111,7 @@ final class Options implements Command.Options {
                 "--storage needs --against; otherwise name gokafka-file or gokafka-rocksdb in --contenders");
         require(
                 consensus.isEmpty() || against != null,
-                "--consensus needs --against; otherwise name gokafka-jgroups-raft in --contenders");
+                "--consensus needs --against; otherwise name gokafka-builtin in --contenders");
         if (against != null) {
             require(!tls, "--tls is for the comparison with Kafka");
             requireImage("--against", against);

@@ -43,8 +43,8 @@ public final class Main implements Command.Options {
                     "instead: a topic for each partition, a group for every five, and the times of the console and a scrape")
     private boolean console;
 
-    @Parameter(names = "--consensus", description = "the brokers' consensus plugin: jgroups or jgroups-raft")
-    private String consensus = "jgroups";
+    @Parameter(names = "--consensus", description = "the brokers' consensus plugin: jgroups-raft or builtin")
+    private String consensus = "jgroups-raft";
 
     @Parameter(names = "--image", description = "the folder of the image that is measured")
     private Path image = Path.of(System.getProperty("gokafka.image", ""));

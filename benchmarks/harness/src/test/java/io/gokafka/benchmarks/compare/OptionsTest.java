@@ -47,7 +47,7 @@ final class OptionsTest {
     void whatIsWrongIsSaid() {
         ParameterException refused = assertThrows(ParameterException.class, () -> parsed("--contenders", "pulsar"));
         assertEquals(
-                "--contenders are kafka, kafka-synced, gokafka, gokafka-file, gokafka-rocksdb, gokafka-jgroups-raft, not pulsar",
+                "--contenders are kafka, kafka-synced, gokafka, gokafka-file, gokafka-rocksdb, gokafka-builtin, not pulsar",
                 refused.getMessage());
         assertThrows(ParameterException.class, () -> parsed("--rounds", "0"));
         assertThrows(ParameterException.class, () -> parsed("--only", "("));

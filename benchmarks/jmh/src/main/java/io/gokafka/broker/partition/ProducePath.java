@@ -16,7 +16,7 @@ import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.broker.topic.TopicConfig;
-import io.gokafka.consensus.jgroups.JGroupsConsensusProvider;
+import io.gokafka.consensus.jgroups.library.JGroupsRaftProvider;
 import io.gokafka.microbenchmarks.ClientBatches;
 import io.gokafka.microbenchmarks.Measured;
 import io.gokafka.microbenchmarks.Stored;
@@ -62,7 +62,7 @@ public class ProducePath extends Measured {
     public void open() {
         folder = Stored.Folder.inMemory();
         HostPort address = TestCluster.freeAddress();
-        consensus = new JGroupsConsensusProvider()
+        consensus = new JGroupsRaftProvider()
                 .start(new ConsensusContext(
                         "micro", SELF, address, Map.of(SELF, address), Durability.OS, Settings.defaults()));
         storage =

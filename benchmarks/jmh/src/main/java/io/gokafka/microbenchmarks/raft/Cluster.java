@@ -9,7 +9,7 @@ import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
-import io.gokafka.consensus.jgroups.JGroupsConsensusProvider;
+import io.gokafka.consensus.jgroups.library.JGroupsRaftProvider;
 import io.gokafka.microbenchmarks.Stored;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.TestCluster;
@@ -23,7 +23,7 @@ final class Cluster implements AutoCloseable {
     private static final int SEGMENT = 32 << 20;
 
     /** Whoever leads goes on leading. */
-    private static final Settings STEADY = new Settings(Map.of("consensus.jgroups.rebalance-leaders", "false"));
+    private static final Settings STEADY = new Settings(Map.of("consensus.rebalance-leaders", "false"));
 
     private record Node(Consensus consensus, Stored stored, ReplicaGroup group) {
         void trim() {
@@ -59,8 +59,8 @@ final class Cluster implements AutoCloseable {
     }
 
     private static Node start(BrokerId id, HostPort address, Map<BrokerId, HostPort> all, List<BrokerId> voters) {
-        Consensus consensus = new JGroupsConsensusProvider()
-                .start(new ConsensusContext("micro", id, address, all, Durability.OS, STEADY));
+        Consensus consensus =
+                new JGroupsRaftProvider().start(new ConsensusContext("micro", id, address, all, Durability.OS, STEADY));
         Stored stored = Stored.inMemory("file", SEGMENT);
         GroupSpec spec = new GroupSpec(new LogId("group"), voters);
         return new Node(consensus, stored, consensus.open(spec, stored.store(), new Member.Deaf()));

@@ -2,9 +2,11 @@ package io.gokafka.api.consensus;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Security;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The entry point of a consensus plugin, found by {@link java.util.ServiceLoader} and chosen by name
@@ -17,8 +19,27 @@ public interface ConsensusProvider {
     /** The name that the configuration uses: lower case, unique among the consensus plugins. */
     String name();
 
-    /** The plugin's own settings; their names begin with {@code consensus.} and {@link #name()}. */
+    /**
+     * The plugin's settings. Their names begin with {@code consensus.} and {@link #name()}, except for settings that several plugins share,
+     * such as {@code consensus.failure-timeout}.
+     */
     List<ConfigKey<?>> settings();
+
+    /**
+     * Other names of the plugin's settings, as for {@link Settings#withAliases}. The plugin applies them itself in {@link #start}; the broker
+     * uses them to describe the settings in effect. None by default.
+     */
+    default Map<String, List<String>> settingAliases() {
+        return Map.of();
+    }
+
+    /**
+     * The feature level from which every broker with this plugin can take part in restores, links, throttled moves and unclean elections.
+     * Below it, the cluster refuses these. 0 by default.
+     */
+    default int featureLevel() {
+        return 0;
+    }
 
     /**
      * Binds the broker's replication address and begins to look for its peers; returns without waiting for them.

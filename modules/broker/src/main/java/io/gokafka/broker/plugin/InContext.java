@@ -29,6 +29,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Providers whose methods run with their plugin's context class loader, so that no caller can forget it. */
@@ -94,6 +95,16 @@ final class InContext {
         @Override
         public List<ConfigKey<?>> settings() {
             return withContextLoader(plugin, plugin::settings);
+        }
+
+        @Override
+        public Map<String, List<String>> settingAliases() {
+            return withContextLoader(plugin, plugin::settingAliases);
+        }
+
+        @Override
+        public int featureLevel() {
+            return plugin.featureLevel();
         }
 
         @Override

@@ -15,7 +15,9 @@ final class ChartSettingsTest {
     @Test
     void theChartKnowsEverySetting() throws IOException {
         assertEquals(
-                names("distribution/src/image/conf/gokafka.properties", "^#([a-z0-9.-]+)="),
+                names(
+                        "distribution/src/image/conf/gokafka.properties",
+                        "(?:^#(?=[a-z0-9.-]+=)| (?=consensus\\.jgroups))([a-z0-9.-]*[a-z0-9])"),
                 names("deploy/helm/gokafka/files/settings.txt", "^([a-z0-9.-]+)$"),
                 "the chart's list of settings is outdated; run deploy/render.sh");
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.broker.config.ConfigReference.Section;
 import io.gokafka.broker.feature.backups.BackupsFeature;
 import io.gokafka.broker.feature.balance.BalanceSettings;
@@ -92,13 +93,12 @@ class ConfigReferenceTest {
         - An empty value leaves a key unset, if the key is unset by default.
         """.formatted(REWRITE);
 
-    private static final String TWIN_SECTION = "Consensus `jgroups-raft`";
-    private static final String TWIN_TEXT = """
+    private static final String ALIASES = """
 
-        ## %s
-
-        This plugin has the keys and the defaults of [`jgroups`](#consensus-jgroups), with the prefix `consensus.jgroups-raft.` in place of `consensus.jgroups.`.
-        """.formatted(TWIN_SECTION);
+        Both consensus plugins read these keys. The older prefixes `consensus.jgroups.` and `consensus.jgroups-raft.` still work with either
+        plugin, and are the only ones that [earlier versions](upgrade-steps.md) accept. If a setting has several names, `consensus.` wins, and
+        then the prefix of the plugin in use.
+        """;
 
     private static final String OLD_LAYOUT_KEY = "storage.rocksdb.min-blob";
 
@@ -112,32 +112,50 @@ class ConfigReferenceTest {
 
     @Test
     void referenceSaysWhatTheKeysSay() throws IOException {
-        List<Section> tables = sections().stream()
-                .filter(section -> !section.title().equals(TWIN_SECTION))
-                .toList();
-
         compare(
                 root().resolve("docs/reference/configuration.md"),
-                ConfigReference.markdown(MARKDOWN, tables) + TWIN_TEXT);
+                ConfigReference.markdown(MARKDOWN, sections()) + ALIASES);
     }
 
     /** The reference has one table for both plugins. */
     @Test
-    void consensusPluginsDifferOnlyInThePrefixOfTheirKeys() {
-        assertEquals(tableWithoutPrefix("jgroups"), tableWithoutPrefix("jgroups-raft"));
+    void consensusPluginsHaveTheSameKeys() {
+        assertEquals(sharedKeys("jgroups"), sharedKeys("jgroups-raft"));
     }
 
-    private static String tableWithoutPrefix(String consensus) {
-        Section section =
-                new Section("", Plugins.discover(List.of()).consensus(consensus).settings());
-        return ConfigReference.markdown("", List.of(section)).replace("consensus." + consensus + ".", "");
+    private static List<ConfigKey<?>> sharedKeys(String consensus) {
+        ConsensusProvider plugin = Plugins.discover(List.of()).consensus(consensus);
+        return plugin.settings().stream()
+                .filter(key -> plugin.settingAliases().containsKey(key.name()))
+                .toList();
     }
 
     @Test
     void configurationFileOfTheImageHasEveryKeyWithItsDefault() throws IOException {
         compare(
                 root().resolve("distribution/src/image/conf/gokafka.properties"),
-                ConfigReference.properties(PROPERTIES, sections()));
+                ConfigReference.properties(
+                        PROPERTIES,
+                        sections().stream()
+                                .map(ConfigReferenceTest::withAliases)
+                                .toList()));
+    }
+
+    /** The chart and {@code ReleasedIT} take the names of all settings from this file. */
+    private static Section withAliases(Section section) {
+        Map<String, List<String>> aliases =
+                Plugins.discover(List.of()).consensusForTools("jgroups").settingAliases();
+        return new Section(
+                section.title(),
+                section.keys().stream()
+                        .<ConfigKey<?>>map(
+                                key -> aliases.containsKey(key.name()) ? mentioning(key, aliases.get(key.name())) : key)
+                        .toList());
+    }
+
+    private static <T> ConfigKey<T> mentioning(ConfigKey<T> key, List<String> aliases) {
+        String description = key.description() + " Older names: " + String.join(", ", aliases) + ".";
+        return new ConfigKey<>(key.name(), key.defaultText(), key.allowed(), description, key.parser());
     }
 
     @Test
@@ -217,9 +235,7 @@ class ConfigReferenceTest {
         sections.add(new Section(
                 "Storage `rocksdb`: the layout from before feature level 13",
                 rocksdb.stream().filter(old).toList()));
-        sections.add(
-                new Section("Consensus `jgroups`", plugins.consensus("jgroups").settings()));
-        sections.add(new Section(TWIN_SECTION, plugins.consensus("jgroups-raft").settings()));
+        sections.add(new Section("Consensus", sharedKeys("jgroups-raft")));
         return sections;
     }
 

@@ -21,10 +21,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which consensus whole brokers get. */
 final class ConsensusChoiceTest {
     private static final String LIBRARY = "consensus=jgroups-raft";
+
+    private static final String BUILTIN = "consensus=jgroups";
 
     private final Path folder;
     private final Plugins plugins = Plugins.discover(List.of());
@@ -41,30 +45,56 @@ final class ConsensusChoiceTest {
     }
 
     @Test
-    void aDirectoryKeepsItsConsensusAndToleratesSettingsOfTheOther() {
-        brokers.ready("node1", LIBRARY).close();
-        brokers.assertStartRefused("was written by " + LIBRARY, "node1", "consensus=jgroups");
-        brokers.assertStartRefused("consensus.jgroups-raft.window", "node1", "consensus.jgroups-raft.windo=8MiB");
+    void aNewClusterRunsJGroupsRaftAndItsDirectorySaysSo() {
+        RunningBroker broker = brokers.ready("node1");
+        assertEquals(LIBRARY, consensusOf(broker));
+        assertEquals(Optional.of("jgroups-raft"), ConsensusFile.read(broker.dataDirectory()));
+        broker.close();
 
-        try (Logged logged = Logged.of(ConsensusPlugins.class)) {
-            assertEquals(
-                    LIBRARY,
-                    consensusOf(brokers.ready(
-                            "node1", "consensus.jgroups.window=8MiB", "consensus.jgroups-raft.window=8MiB")));
-            assertEquals(1, logged.count("has no effect"));
-        }
+        brokers.assertStartRefused("was written by " + LIBRARY, "node1", "consensus=builtin");
     }
 
     @Test
-    void aNewMemberTakesTheConsensusOfItsClusterUnlessItHasSetAnother() {
-        RunningBroker founder = brokers.ready("node1", LIBRARY);
-        brokers.assertStartRefused("the cluster has " + LIBRARY, "node2", joining(founder), "consensus=jgroups");
+    void aClusterOfAnEarlierVersionKeepsTheBuiltInEngineWithoutASetting() throws IOException {
+        brokers.ready("node1", "consensus=builtin").close();
+        Files.delete(folder.resolve("node1/consensus"));
 
+        RunningBroker founder = brokers.ready("node1");
+        assertEquals(BUILTIN, consensusOf(founder));
+        brokers.assertStartRefused("the cluster has " + BUILTIN, "node2", joining(founder), LIBRARY);
         RunningBroker second = brokers.ready("node2", joining(founder));
 
-        assertEquals(LIBRARY, consensusOf(second));
-        assertEquals(Optional.of("jgroups-raft"), ConsensusFile.read(second.dataDirectory()));
-        assertEquals(LIBRARY, consensusOf(brokers.ready("node3", joining(second))));
+        assertEquals(BUILTIN, consensusOf(second));
+        assertEquals(Optional.of("jgroups"), ConsensusFile.read(second.dataDirectory()));
+        assertEquals(BUILTIN, consensusOf(brokers.ready("node3", joining(second))));
+    }
+
+    @Test
+    void aFounderThatHoldsTheFeatureLevelProposesTheBuiltInEngine() {
+        assertEquals(
+                "jgroups",
+                load(Map.of()).consensuses().ofEmptyDirectory(true).among(List.of(Optional.of("jgroups-raft"))));
+        assertEquals(
+                "jgroups-raft",
+                load(Map.of("GOKAFKA_CONSENSUS", "jgroups-raft"))
+                        .consensuses()
+                        .ofEmptyDirectory(true)
+                        .among(List.of()));
+    }
+
+    @Test
+    void onlyConflictingNamesOfASettingCauseAWarning() {
+        brokers.assertStartRefused("consensus.window", "node1", "consensus.windo=8MiB");
+        try (Logged logged = Logged.of(ConsensusPlugins.class)) {
+            brokers.ready(
+                    "node1",
+                    "consensus.jgroups.vote-timeout=1s",
+                    "consensus.window=2MiB",
+                    "consensus.jgroups-raft.window=8MiB");
+
+            assertEquals(0, logged.count("has no effect"));
+            assertEquals(1, logged.count("are names for one setting"));
+        }
     }
 
     @Test
@@ -79,25 +109,40 @@ final class ConsensusChoiceTest {
 
     @Test
     void aClustersPluginMustBeInstalled() {
-        ConsensusChoice choice = load(Map.of()).consensuses().ofEmptyDirectory();
+        ConsensusChoice choice = load(Map.of()).consensuses().ofEmptyDirectory(false);
 
         ConfigException refusal = assertThrows(ConfigException.class, () -> choice.in(Optional.of("gone")));
 
         assertTrue(refusal.toString().contains("the cluster has consensus=gone, so install"), refusal::toString);
     }
 
-    @Test
-    void theClustersPluginGetsItsSettingsAndIsDescribed() {
-        LoadedPlugins loaded =
-                load(Map.of("GOKAFKA_CONSENSUS_JGROUPS_RAFT_WINDOW", "8MiB")).withConsensus("jgroups-raft");
+    @ParameterizedTest
+    @CsvSource({
+        "jgroups-raft, GOKAFKA_CONSENSUS_WINDOW",
+        "jgroups-raft, GOKAFKA_CONSENSUS_JGROUPS_WINDOW",
+        "jgroups-raft, GOKAFKA_CONSENSUS_JGROUPS_RAFT_WINDOW",
+        "jgroups, GOKAFKA_CONSENSUS_WINDOW",
+        "jgroups, GOKAFKA_CONSENSUS_JGROUPS_WINDOW",
+        "jgroups, GOKAFKA_CONSENSUS_JGROUPS_RAFT_WINDOW"
+    })
+    void theClustersPluginGetsASettingUnderEachNameAndIsDescribed(String plugin, String variable) {
+        LoadedPlugins loaded = load(Map.of(variable, "8MiB")).withConsensus(plugin);
 
-        assertEquals("8MiB", loaded.settings().values().get("consensus.jgroups-raft.window"));
         assertEquals(
-                List.of(LIBRARY, "consensus.jgroups-raft.window=8388608"),
-                loaded.settingsWith("file").describe().stream()
-                        .filter(entry -> entry.name().matches("consensus(.*window)?"))
-                        .map(entry -> entry.name() + "=" + entry.value().orElseThrow())
-                        .toList());
+                List.of("consensus=" + plugin, "consensus." + plugin + ".window=8388608", "consensus.window=8388608"),
+                described(loaded, "consensus(.*window)?"));
+    }
+
+    @Test
+    void builtinIsDescribedByItsStoredName() {
+        assertEquals(List.of(BUILTIN), described(load(Map.of("GOKAFKA_CONSENSUS", "builtin")), "consensus"));
+    }
+
+    private static List<String> described(LoadedPlugins loaded, String names) {
+        return loaded.settingsWith("file").describe().stream()
+                .filter(entry -> entry.name().matches(names))
+                .map(entry -> entry.name() + "=" + entry.value().orElseThrow())
+                .toList();
     }
 
     private LoadedPlugins load(Map<String, String> environment) {

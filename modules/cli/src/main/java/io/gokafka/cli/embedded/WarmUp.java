@@ -11,6 +11,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.plugin.Plugins;
 import java.io.IOException;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class WarmUp {
         try (ReservedPort port = new ReservedPort()) {
             port.allowListener();
             BrokerId self = new BrokerId("warm-up");
-            plugins.consensus("jgroups")
+            plugins.consensus(PluginKeys.DEFAULT_CONSENSUS)
                     .start(new ConsensusContext(
                             "warm-up",
                             self,

@@ -10,25 +10,33 @@ import io.gokafka.consensus.jgroups.stack.MainChannel;
 import io.gokafka.consensus.jgroups.stack.PeerCalls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
-/** The plugin {@code consensus=jgroups}. */
+/** The built-in engine: {@code consensus=builtin}. Its stored name is {@code jgroups}, after the library that carries its messages. */
 public final class JGroupsConsensusProvider implements ConsensusProvider {
+    private static final String NAME = "jgroups";
+
     /** For {@link java.util.ServiceLoader}. */
     public JGroupsConsensusProvider() {}
 
     @Override
     public String name() {
-        return "jgroups";
+        return NAME;
     }
 
     @Override
     public List<ConfigKey<?>> settings() {
-        return JGroupsSettings.keys();
+        return JGroupsSettings.keys(NAME);
+    }
+
+    @Override
+    public Map<String, List<String>> settingAliases() {
+        return JGroupsSettings.aliases(NAME);
     }
 
     @Override
     public Consensus start(ConsensusContext context) {
-        JGroupsSettings settings = JGroupsSettings.of(context.settings(), context.security());
+        JGroupsSettings settings = JGroupsSettings.of(NAME, context);
         return new JGroupsConsensus(context, settings, MainChannel.start(context, settings));
     }
 

@@ -2,14 +2,18 @@ package io.gokafka.consensus.jgroups;
 
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
+import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.security.Security;
 import io.gokafka.raft.RaftSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * The plugin's settings.
+ * The settings of both plugins. Each plugin once had a prefix of its own, and both prefixes remain as aliases.
  *
  * @param raft how the groups replicate and elect
  * @param maxFrame connections that announce a larger message, in bytes, are closed
@@ -20,17 +24,17 @@ import java.util.List;
 public record JGroupsSettings(
         RaftSettings raft, int maxFrame, Duration failureTimeout, Duration verifyTimeout, Security security) {
     private static final long MIB = 1 << 20;
-    private static final Keys KEYS = new Keys("consensus.jgroups.");
+    private static final String PREFIX = "consensus.";
+    private static final List<String> PLUGINS = List.of("jgroups", "jgroups-raft");
+    private static final Keys KEYS = new Keys(PREFIX);
 
-    /** The settings' keys, below the prefix of one plugin. */
-    public static final class Keys {
+    private static final class Keys {
         private final RaftSettings.Keys raft;
         private final ConfigKey<Long> maxFrame;
         private final ConfigKey<Duration> failureTimeout;
         private final ConfigKey<Duration> verifyTimeout;
 
-        /** With a prefix that ends with a dot. */
-        public Keys(String prefix) {
+        Keys(String prefix) {
             raft = new RaftSettings.Keys(prefix);
             maxFrame = ConfigKey.bytes(
                     prefix + "max-frame",
@@ -52,15 +56,13 @@ public record JGroupsSettings(
                     "A broker whose connection broke counts as dead if it does not answer within this time.");
         }
 
-        /** All of them. */
-        public List<ConfigKey<?>> all() {
+        List<ConfigKey<?>> all() {
             List<ConfigKey<?>> keys = new ArrayList<>(raft.all());
             keys.addAll(List.of(maxFrame, failureTimeout, verifyTimeout));
             return List.copyOf(keys);
         }
 
-        /** The values that are set. */
-        public JGroupsSettings read(Settings settings, Security security) {
+        JGroupsSettings read(Settings settings, Security security) {
             return new JGroupsSettings(
                     raft.read(settings),
                     Math.toIntExact(settings.get(maxFrame)),
@@ -70,17 +72,37 @@ public record JGroupsSettings(
         }
     }
 
-    /** All keys of {@code consensus=jgroups}. */
-    public static List<ConfigKey<?>> keys() {
-        return KEYS.all();
+    /** The shared keys, and the same keys under a plugin's own prefix, where programs may still look for them. */
+    public static List<ConfigKey<?>> keys(String plugin) {
+        return Stream.concat(KEYS.all().stream(), new Keys(PREFIX + plugin + ".").all().stream())
+                .toList();
     }
 
-    /** Reads them, for a broker without TLS. */
+    /** The aliases of each shared key. A plugin's own prefix comes first, because it alone had an effect in earlier versions. */
+    public static Map<String, List<String>> aliases(String plugin) {
+        List<String> ownFirst =
+                Stream.concat(Stream.of(plugin), PLUGINS.stream()).distinct().toList();
+        Map<String, List<String>> aliases = new LinkedHashMap<>();
+        for (ConfigKey<?> key : KEYS.all()) {
+            String setting = key.name().substring(PREFIX.length());
+            aliases.put(
+                    key.name(),
+                    ownFirst.stream().map(name -> PREFIX + name + "." + setting).toList());
+        }
+        return aliases;
+    }
+
+    /** Reads a plugin's settings under any of their names. */
+    public static JGroupsSettings of(String plugin, ConsensusContext context) {
+        return of(context.settings().withAliases(aliases(plugin)), context.security());
+    }
+
+    /** Reads the shared keys, for a broker without TLS. */
     public static JGroupsSettings of(Settings settings) {
         return of(settings, Security.OFF);
     }
 
-    /** Reads them. */
+    /** Reads the shared keys. */
     public static JGroupsSettings of(Settings settings, Security security) {
         return KEYS.read(settings, security);
     }

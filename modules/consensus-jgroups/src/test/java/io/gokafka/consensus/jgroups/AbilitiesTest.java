@@ -42,7 +42,7 @@ class AbilitiesTest {
             implements BrokerAbilityRules, ReplicaAbilityRules, ReplicationRules, RecoveryRules, ThrottleRules {
         @Override
         public Map<String, String> quickRebalance() {
-            return Map.of("consensus.jgroups.rebalance-delay", "200ms");
+            return Map.of("consensus.rebalance-delay", "200ms");
         }
 
         /** A new ability does not compile without a rule. */
@@ -71,10 +71,10 @@ class AbilitiesTest {
     void eachDefaultMethodOfAPluginBelongsToAnAbility() {
         Stream<String> ofAbilities =
                 Stream.of(ConsensusAbility.values()).flatMap(ability -> ability.methods().stream());
-        Stream<String> shorthands = Stream.of("propose");
+        Stream<String> others = Stream.of("propose", "settingAliases", "featureLevel");
 
         assertEquals(
-                Stream.concat(ofAbilities, shorthands).sorted().toList(),
+                Stream.concat(ofAbilities, others).sorted().toList(),
                 defaultMethods(ConsensusProvider.class, Consensus.class, ReplicaGroup.class),
                 "add a ConsensusAbility for a new default method");
     }

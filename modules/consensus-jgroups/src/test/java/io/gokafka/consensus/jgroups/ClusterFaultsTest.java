@@ -55,7 +55,7 @@ class ClusterFaultsTest {
                 new JGroupsConsensusProvider(),
                 new InMemoryStorageProvider(),
                 root,
-                new Settings(Map.of("consensus.jgroups.rebalance-delay", rebalanceDelay)),
+                new Settings(Map.of("consensus.rebalance-delay", rebalanceDelay)),
                 4);
     }
 

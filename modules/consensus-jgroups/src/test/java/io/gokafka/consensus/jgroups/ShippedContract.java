@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 abstract class ShippedContract extends ConsensusContract {
     @Override
     public Map<String, String> quickRebalance() {
-        return Map.of("consensus." + consensus().name() + ".rebalance-delay", "200ms");
+        return Map.of("consensus.rebalance-delay", "200ms");
     }
 
     @Test

@@ -109,7 +109,7 @@ final class BrokerCore implements AutoCloseable {
     private ConsensusLimits configureConsensus() {
         String name = base.plugins().consensus().name();
         ConsensusGaps.warn(name, metadata.replica().lackedAbilities());
-        metadata.consensusIs(name);
+        metadata.consensusIs(base.plugins().consensus());
         // No throttle is set yet, so this call changes nothing.
         boolean obeysThrottles = consensus.throttle(Throttles.NONE);
         ThrottleUpdates.start(base.id(), metadata, consensus, base.setting(LimitKeys.MOVE_RATE));

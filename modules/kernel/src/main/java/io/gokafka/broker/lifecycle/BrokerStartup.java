@@ -124,7 +124,10 @@ public final class BrokerStartup {
         DataDirectory directory = parts.add("data directory", DataDirectory.open(config.dataDirectory(), self));
         createdAt = directory.identity().isPresent() ? 0 : System.currentTimeMillis();
         Admission.checkStored(directory.path());
-        ConsensusFile.claim(directory, plugins.consensus().name());
+        directory
+                .identity()
+                .ifPresent(
+                        _ -> ConsensusFile.claim(directory, plugins.consensus().name()));
         StorageChoice choice = plugins.storages().choose(directory);
         answers.defaultStorage(
                 directory.identity().isPresent() ? DefaultStorageFile.read(directory) : choice.proposal(holdsLevel()));
@@ -363,7 +366,7 @@ public final class BrokerStartup {
                 answers.describe().broker(),
                 plugins.settings().get(IdentityKeys.RACK),
                 storage,
-                plugins.consensuses().ofEmptyDirectory(),
+                plugins.consensuses().ofEmptyDirectory(holdsLevel()),
                 connections);
         JoinAddresses addresses = new JoinAddresses(
                 config.joinAddresses(), answers, plugins.betweenBrokers().name(), connections, tls);
@@ -389,7 +392,7 @@ public final class BrokerStartup {
         peers.putAll(config.raftPeers());
         peers.put(config.id(), config.listeners().raftAdvertised());
         return plugins.consensuses()
-                .announce(plugins.consensus().name())
+                .announce(plugins.consensus().name(), plugins.settings())
                 .start(new ConsensusContext(
                         identity.clusterId(),
                         config.id(),

@@ -127,6 +127,8 @@ final class ClusterEntry {
             return joinInviters();
         }
         if (allAnswered) {
+            own.consensus(
+                    join.proposal(replies)); // first: the others found no cluster until this broker has listed them
             own.listed(FoundingRules.listed(replies));
         }
         return found(replies);
@@ -165,7 +167,7 @@ final class ClusterEntry {
                 .map(reply -> reply.answer().flatMap(DescribeFounding.Result::defaultStorage))
                 .toList());
         return Optional.of(founded(
-                UUID.randomUUID().toString(), FoundingRules.founders(replies), defaultStorage, join.ownConsensus()));
+                UUID.randomUUID().toString(), FoundingRules.founders(replies), defaultStorage, join.proposal(replies)));
     }
 
     private Entered founded(String cluster, List<Founder> founders, String defaultStorage, String consensus) {

@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes the identity of a broker with an empty disk: as a founder, or from the answer of the cluster that takes the broker in.
@@ -68,7 +69,7 @@ final class ClusterJoin {
                 bootstrap(UUID.randomUUID().toString(), alone, defaultStorage),
                 List.of(),
                 defaultStorage,
-                ownConsensus());
+                consensus.alone());
     }
 
     /** The identity of one of a cluster's founders. The founders vote on the metadata from its first entry on. */
@@ -101,23 +102,15 @@ final class ClusterJoin {
     }
 
     private Entered joinWithConsensusOf(HostPort member) throws InterruptedException {
-        // A member of this version refuses another consensus itself.
-        // An earlier version would take this broker in, and never reach it.
-        if (!ConsensusNames.match(ownConsensus(), Optional.empty())) {
-            Optional<String> other = consensusOf(member);
-            if (!ConsensusNames.match(ownConsensus(), other)) {
-                throw new RequestException(
-                        ErrorCode.CLUSTER_MISMATCH, ConsensusNames.refusal(self, Optional.of(ownConsensus()), other));
-            }
+        // Asks first, because a member of an earlier version would take in a broker of any consensus, and never reach
+        // it.
+        Optional<String> ofCluster = consensusOf(member);
+        String chosen = consensus.in(ofCluster);
+        if (!ConsensusNames.match(chosen, ofCluster)) {
+            throw new RequestException(
+                    ErrorCode.CLUSTER_MISMATCH, ConsensusNames.refusal(self, Optional.of(chosen), ofCluster));
         }
-        try {
-            return join(member, ownConsensus());
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.CLUSTER_MISMATCH || !consensus.followsCluster()) {
-                throw e;
-            }
-            return join(member, consensus.in(consensusOf(member)));
-        }
+        return join(member, chosen);
     }
 
     private Entered join(HostPort member, String plugin) throws InterruptedException {
@@ -136,7 +129,12 @@ final class ClusterJoin {
 
     private Optional<String> consensusOf(HostPort member) throws InterruptedException {
         try {
-            return submit(connections, member, new DescribeFounding(), ONE_TRY).consensus();
+            DescribeFounding.Result answer = submit(connections, member, new DescribeFounding(), ONE_TRY);
+            if (answer.clusterId().isEmpty()) { // its consensus is only a proposal
+                throw new RequestException(
+                        ErrorCode.UNAVAILABLE, "broker '" + answer.broker().id() + "' has no cluster yet");
+            }
+            return answer.consensus();
         } catch (RequestException e) {
             if (e.code() != ErrorCode.UNSUPPORTED) {
                 throw e;
@@ -145,9 +143,16 @@ final class ClusterJoin {
         }
     }
 
-    /** The consensus of a cluster that this broker founds. */
-    String ownConsensus() {
-        return consensus.name();
+    /** The consensus that this broker would found a cluster with, given what the other listed brokers have answered. */
+    String proposal(List<JoinAddresses.Reply> replies) {
+        return consensus.among(
+                others(replies).map(DescribeFounding.Result::consensus).toList());
+    }
+
+    private Stream<DescribeFounding.Result> others(List<JoinAddresses.Reply> replies) {
+        return replies.stream()
+                .flatMap(reply -> reply.answer().stream())
+                .filter(answer -> !answer.broker().directory().equals(broker.directory()));
     }
 
     /**
@@ -165,13 +170,13 @@ final class ClusterJoin {
 
     /** Why a listed broker cannot found a cluster with this one; empty when all have this broker's consensus. */
     Optional<String> otherConsensusAmong(List<JoinAddresses.Reply> replies) {
-        return replies.stream()
-                .flatMap(reply -> reply.answer().stream())
-                .filter(answer -> !ConsensusNames.match(ownConsensus(), answer.consensus()))
+        String own = proposal(replies);
+        return others(replies)
+                .filter(answer -> !ConsensusNames.match(own, answer.consensus()))
                 .findFirst()
                 .map(answer -> "broker '" + answer.broker().id() + "' has "
-                        + ConsensusNames.describe(answer.consensus()) + ", but this broker has consensus="
-                        + ownConsensus()
+                        + ConsensusNames.explain(answer.consensus()) + ", but this broker has "
+                        + ConsensusNames.explain(Optional.of(own))
                         + ": give all brokers the same consensus");
     }
 

@@ -2,9 +2,11 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.broker.config.ConsensusNames;
 import io.gokafka.broker.config.LoadedConfig;
 import io.gokafka.broker.config.PluginKeys;
 import io.gokafka.broker.datadir.ConsensusFile;
@@ -12,7 +14,8 @@ import io.gokafka.broker.datadir.DataDirectory;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The installed consensus plugins and their settings. The configuration chooses a broker's plugin, or else the data directory, or else the cluster
@@ -25,16 +28,19 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
 
     /** The plugin until a cluster names another one. {@link ConsensusFile#claim} checks the result under the directory's lock. */
     ConsensusProvider initial(Path directory) {
-        Optional<String> written = isConfigured() || !DataDirectory.isOfMember(directory)
-                ? Optional.empty()
-                : ConsensusFile.read(directory);
-        return written.map(name -> neededBy("data directory " + directory, name))
-                .orElseGet(() -> provider(config.settings().get(PluginKeys.CONSENSUS)));
+        return isConfigured() || !DataDirectory.isOfMember(directory)
+                ? provider(config.settings().get(PluginKeys.CONSENSUS))
+                : neededBy(
+                        "data directory " + directory,
+                        ConsensusFile.read(directory).orElse(ConsensusNames.BUILTIN));
     }
 
-    ConsensusChoice ofEmptyDirectory() {
+    /** @param holdsLevel whether the broker would found its cluster at a feature level of earlier versions, where the default lacks features */
+    ConsensusChoice ofEmptyDirectory(boolean holdsLevel) {
         return new ConsensusChoice(
-                config.settings().get(PluginKeys.CONSENSUS),
+                holdsLevel && !isConfigured()
+                        ? ConsensusNames.BUILTIN
+                        : config.settings().get(PluginKeys.CONSENSUS),
                 !isConfigured(),
                 name -> LoadedPlugins.checkSecurity(config.settings(), neededBy("the cluster", name)));
     }
@@ -65,12 +71,29 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
     }
 
     /** Logs the final choice, and the settings that the choice leaves without effect. */
-    ConsensusProvider announce(String name) {
+    ConsensusProvider announce(String name, Settings settings) {
         ConsensusProvider provider = plugins.consensus(name);
-        keysSetBeside(provider)
+        Map<String, List<String>> aliases = provider.settingAliases();
+        keysSetBeside(provider).stream()
+                .filter(key -> aliases.values().stream().noneMatch(names -> names.contains(key.name())))
                 .forEach(key ->
                         LOG.log(Level.WARNING, "the setting {0} has no effect with consensus={1}", key.name(), name));
+        aliases.forEach((key, others) -> warnOfOverridden(key, others, settings.values()));
         return provider;
+    }
+
+    private static void warnOfOverridden(String key, List<String> aliases, Map<String, String> values) {
+        List<String> set = Stream.concat(Stream.of(key), aliases.stream())
+                .filter(values::containsKey)
+                .toList();
+        if (set.stream().map(values::get).distinct().count() > 1) {
+            LOG.log(
+                    Level.WARNING,
+                    "the settings {0} are names for one setting, and {1} wins. Set only {2}",
+                    set,
+                    set.getFirst(),
+                    key);
+        }
     }
 
     /** Logs what a plugin lacks, as far as that is known before a replica is open. */

@@ -24,7 +24,9 @@ import io.gokafka.broker.extension.ObjectStores;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -172,7 +174,11 @@ record LoadedPlugins(
                 ? ConfigKey.text(key.name(), consensus.name(), key.description())
                 : key);
         all.addAll(consensus.settings());
-        return storages.settings(storage, all);
+        BrokerSettings described = storages.settings(storage, all);
+        Map<String, String> values = new HashMap<>(described.settings().values());
+        values.putAll(settings.withAliases(consensus.settingAliases()).values());
+        values.replace(PluginKeys.CONSENSUS.name(), consensus.name()); // the stored name, also if an alias was set
+        return new BrokerSettings(new Settings(values), described.keys());
     }
 
     /** The plugins by name, for people. */

@@ -88,7 +88,7 @@ final class PeerAnswers {
         return defaultStorage;
     }
 
-    /** Sets the consensus of this broker's cluster, before {@link #member}. */
+    /** Sets the consensus of this broker's cluster, before {@link #member}. Until then, the name is this broker's proposal as a founder. */
     synchronized void consensus(String name) {
         consensus = name;
     }

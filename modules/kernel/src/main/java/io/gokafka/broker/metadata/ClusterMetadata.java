@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterGroupConfig;
@@ -24,7 +25,6 @@ import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
-import io.gokafka.broker.config.ConsensusNames;
 import io.gokafka.broker.limit.FairShares;
 import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
@@ -62,6 +62,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     private final TopicPolicy topics;
     private final MetadataLog log;
     private volatile String consensusName = "";
+    private volatile FeatureLevel consensusLevel = FeatureLevel.BASE;
 
     private ClusterMetadata(
             Storage storage,
@@ -234,16 +235,15 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
         topics.checkRoomForReplicas(image(), added);
     }
 
-    /** Names the broker's consensus plugin, before the first request. */
-    public void consensusIs(String name) {
-        consensusName = name;
+    /** Takes the broker's consensus plugin, before the first request. */
+    public void consensusIs(ConsensusProvider plugin) {
+        consensusName = plugin.name();
+        consensusLevel = FeatureLevel.common(plugin.featureLevel());
     }
 
     @Override
     public void requireUpgradedConsensus(String what) {
-        if (consensusName.equals(ConsensusNames.JGROUPS_RAFT)) {
-            image().level().require(FeatureLevel.JGROUPS_RAFT, what + " with consensus=" + consensusName);
-        }
+        image().level().require(consensusLevel, what + " with consensus=" + consensusName);
     }
 
     @Override

@@ -134,7 +134,7 @@ class ClusterEntryTest {
 
         assertEquals(
                 "cannot join the cluster at " + second + ": broker 'a' has consensus=jgroups-raft, but the cluster has"
-                        + " consensus=jgroups: start the broker with --set consensus=jgroups",
+                        + " consensus=jgroups (builtin): start the broker with --set consensus=jgroups",
                 refused.getMessage());
     }
 
@@ -149,6 +149,28 @@ class ClusterEntryTest {
         assertThrows(ConfigException.class, () -> enter("jgroups-raft", both, () -> false, (_, _) -> answer));
     }
 
+    @ParameterizedTest
+    @CsvSource({"jgroups-raft, jgroups-raft", "jgroups, jgroups", ", jgroups", "custom, custom"})
+    void founderWithoutASettingFollowsAnyOtherProposal(@Nullable String proposed, String expected) throws Exception {
+        DescribeFounding.Result answer = new DescribeFounding.Result(
+                other, Optional.empty(), free.freeToken(), free.listed(), List.of(), Optional.ofNullable(proposed));
+
+        ClusterEntry.Entered entered =
+                enter(List.of(OWN_ADDRESS, second), () -> false, (_, _) -> CompletableFuture.completedFuture(answer));
+
+        assertEquals(expected, entered.consensus());
+    }
+
+    @Test
+    void brokerWithoutASettingJoinsAnEarlierVersionWithTheBuiltInEngine() throws Exception {
+        ClusterEntry.Entered entered = enter(
+                List.of(second),
+                () -> false,
+                (_, request) -> CompletableFuture.completedFuture(request instanceof JoinCluster ? JOINED : member));
+
+        assertEquals("jgroups", entered.consensus());
+    }
+
     @Test
     void brokersFoundAClusterOnlyWhenAllHaveTheSameConsensus() throws Exception {
         DescribeFounding.Result ofOtherConsensus = new DescribeFounding.Result(
@@ -156,6 +178,7 @@ class ClusterEntryTest {
         AtomicInteger questions = new AtomicInteger();
 
         ClusterEntry.Entered entered = enter(
+                "jgroups",
                 List.of(OWN_ADDRESS, second),
                 () -> false,
                 (_, request) -> CompletableFuture.completedFuture(
@@ -208,7 +231,7 @@ class ClusterEntryTest {
             BooleanSupplier isCalled,
             BiFunction<HostPort, Request<?>, CompletableFuture<? extends Response>> answers)
             throws InterruptedException {
-        return enter("jgroups", joinAddresses, isCalled, answers);
+        return enter(new ConsensusChoice("jgroups-raft", true, _ -> {}), joinAddresses, isCalled, answers);
     }
 
     private static ClusterEntry.Entered enter(
@@ -217,7 +240,16 @@ class ClusterEntryTest {
             BooleanSupplier isCalled,
             BiFunction<HostPort, Request<?>, CompletableFuture<? extends Response>> answers)
             throws InterruptedException {
-        PeerAnswers own = new PeerAnswers(SELF.id(), consensus);
+        return enter(new ConsensusChoice(consensus, false, _ -> {}), joinAddresses, isCalled, answers);
+    }
+
+    private static ClusterEntry.Entered enter(
+            ConsensusChoice consensus,
+            List<HostPort> joinAddresses,
+            BooleanSupplier isCalled,
+            BiFunction<HostPort, Request<?>, CompletableFuture<? extends Response>> answers)
+            throws InterruptedException {
+        PeerAnswers own = new PeerAnswers(SELF.id(), consensus.name());
         own.listening(SELF);
         own.defaultStorage("rocksdb");
         Scripted brokers = new Scripted(answers);
@@ -226,11 +258,7 @@ class ClusterEntryTest {
                         new JoinAddresses(joinAddresses, own, "grpc", brokers, Optional.empty()),
                         new FormerPeers(Duration.ofNanos(1), isCalled, own),
                         new ClusterJoin(
-                                SELF,
-                                Optional.empty(),
-                                new StorageChoice("rocksdb", "", true),
-                                new ConsensusChoice(consensus, consensus.equals("jgroups"), _ -> {}),
-                                brokers),
+                                SELF, Optional.empty(), new StorageChoice("rocksdb", "", true), consensus, brokers),
                         ClusterEntry.PATIENCE)
                 .enter();
     }

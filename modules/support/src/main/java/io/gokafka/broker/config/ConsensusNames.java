@@ -8,7 +8,22 @@ public final class ConsensusNames {
     /** This plugin came with the first version that names its consensus. */
     public static final String JGROUPS_RAFT = "jgroups-raft";
 
+    /** The stored name of the built-in engine. A data directory or a broker that names no consensus has this one. */
+    public static final String BUILTIN = "jgroups";
+
+    private static final String BUILTIN_ALIAS = "builtin";
+
     private ConsensusNames() {}
+
+    /** The name that is stored and reported for a value of the setting {@code consensus}. */
+    public static String stored(String configured) {
+        return configured.equals(BUILTIN_ALIAS) ? BUILTIN : configured;
+    }
+
+    /** Like {@link #describe}, but also with the name that the manual uses, where that differs. */
+    public static String explain(Optional<String> other) {
+        return describe(other) + (other.orElse(BUILTIN).equals(BUILTIN) ? " (" + BUILTIN_ALIAS + ")" : "");
+    }
 
     /**
      * Whether the other side may have the same consensus.
@@ -21,12 +36,12 @@ public final class ConsensusNames {
 
     /** Why a broker cannot join a cluster. */
     public static String refusal(BrokerId broker, Optional<String> ofBroker, Optional<String> ofCluster) {
-        return "broker '" + broker + "' has " + describe(ofBroker) + ", but the cluster has " + describe(ofCluster)
+        return "broker '" + broker + "' has " + explain(ofBroker) + ", but the cluster has " + explain(ofCluster)
                 + ": start the broker with --set " + describe(ofCluster);
     }
 
     /** The other side's consensus for a message, as {@code consensus=NAME}. */
     public static String describe(Optional<String> other) {
-        return "consensus=" + other.orElse(PluginKeys.DEFAULT_CONSENSUS);
+        return "consensus=" + other.orElse(BUILTIN);
     }
 }

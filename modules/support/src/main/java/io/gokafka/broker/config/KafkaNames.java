@@ -23,7 +23,7 @@ final class KafkaNames {
             entry("num.partitions", "default-partitions"),
             entry("default.replication.factor", "default-replication-factor"),
             entry("auto.create.topics.enable", "auto-create-topics"),
-            entry("auto.leader.rebalance.enable", "consensus.jgroups.rebalance-leaders"),
+            entry("auto.leader.rebalance.enable", "consensus.rebalance-leaders"),
             entry("message.max.bytes", "max-record-bytes"),
             entry("socket.request.max.bytes", "kafka-max-request-bytes"),
             entry("fetch.max.bytes", "kafka-max-fetch-bytes"),

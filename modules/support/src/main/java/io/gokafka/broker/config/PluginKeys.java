@@ -13,14 +13,16 @@ public final class PluginKeys {
                     + " Without this setting, a new directory gets its cluster's default. Each start logs the storage with the reason.");
 
     /** The consensus of a new cluster whose founders do not set one. */
-    public static final String DEFAULT_CONSENSUS = "jgroups";
+    public static final String DEFAULT_CONSENSUS = ConsensusNames.JGROUPS_RAFT;
 
-    public static final ConfigKey<String> CONSENSUS = ConfigKey.text(
+    public static final ConfigKey<String> CONSENSUS = new ConfigKey<>(
             "consensus",
             DEFAULT_CONSENSUS,
-            "The name of the consensus plugin: jgroups or jgroups-raft. All brokers of a cluster use the same one, and a cluster cannot change it."
-                    + " Without this setting, a data directory keeps its consensus, and a new broker takes the consensus of the cluster that it joins.");
-
+            "text",
+            "The consensus plugin of a new cluster: jgroups-raft, or builtin (also called jgroups). All brokers of a cluster run the same one,"
+                    + " and it cannot be changed later. Without this setting, a data directory keeps the plugin that wrote it, and a new broker"
+                    + " follows its cluster.",
+            ConsensusNames::stored);
     public static final ConfigKey<List<String>> TRANSPORTS = ConfigKey.list(
             "transports",
             "grpc,kafka",

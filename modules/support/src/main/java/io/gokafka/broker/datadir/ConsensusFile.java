@@ -2,14 +2,13 @@ package io.gokafka.broker.datadir;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.broker.config.ConsensusNames;
-import io.gokafka.broker.config.PluginKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The file {@code consensus}: the name of the consensus plugin that wrote a data directory. The default plugin needs no such file. */
+/** The file {@code consensus}: the name of the consensus plugin that wrote a data directory. Earlier versions wrote none for the built-in engine. */
 public final class ConsensusFile {
     private static final String NAME = "consensus";
 
@@ -36,11 +35,15 @@ public final class ConsensusFile {
         Optional<String> stored = read(directory.path());
         if (directory.identity().isPresent() && !ConsensusNames.match(consensus, stored)) {
             String written = ConsensusNames.describe(stored);
-            throw new ConfigException("data directory " + directory.path() + " was written by " + written + ", not "
-                    + consensus + ": set " + written
-                    + ", leave consensus unset, or use another --data-dir. A cluster cannot change its consensus");
+            throw new ConfigException(
+                    "data directory " + directory.path() + " was written by " + ConsensusNames.explain(stored)
+                            + ", not by " + ConsensusNames.explain(Optional.of(consensus)) + ": set " + written
+                            + ", leave consensus unset, or use another --data-dir. A cluster cannot change its consensus");
         }
-        if (!stored.orElse(PluginKeys.DEFAULT_CONSENSUS).equals(consensus)) {
+        // An old member's directory stays as it is, so it opens on a full disk, too.
+        Optional<String> named =
+                directory.identity().isPresent() ? stored.or(() -> Optional.of(ConsensusNames.BUILTIN)) : stored;
+        if (!named.equals(Optional.of(consensus))) {
             IdentityFile.replace(directory.path().resolve(NAME), consensus + "\n");
         }
     }

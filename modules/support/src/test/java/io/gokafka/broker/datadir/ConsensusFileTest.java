@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.ConfigException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,24 +22,36 @@ class ConsensusFileTest {
     Path path;
 
     @Test
-    void directoryOfTheDefaultConsensusRefusesJGroupsRaft() {
+    void eachNewDirectoryNamesItsConsensus() {
         start("jgroups");
 
-        assertEquals(Optional.empty(), ConsensusFile.read(path), "as earlier versions have left it");
-        assertRefused("jgroups-raft", "was written by consensus=jgroups, not jgroups-raft: set consensus=jgroups,");
+        assertEquals(Optional.of("jgroups"), ConsensusFile.read(path));
     }
 
     @Test
-    void directoryOfJGroupsRaftRefusesTheDefaultConsensus() {
+    void directoryWithoutTheFileHasTheBuiltInEngineAndStaysUnchanged() throws IOException {
+        startEarlierVersion();
+
+        assertRefused(
+                "jgroups-raft",
+                "by consensus=jgroups (builtin), not by consensus=jgroups-raft: set consensus=jgroups,");
+        start("jgroups");
+        assertEquals(Optional.empty(), ConsensusFile.read(path));
+    }
+
+    @Test
+    void directoryOfJGroupsRaftRefusesTheBuiltInEngine() {
         start("jgroups-raft");
 
-        assertRefused("jgroups", "was written by consensus=jgroups-raft, not jgroups: set consensus=jgroups-raft,");
+        assertRefused(
+                "jgroups",
+                "by consensus=jgroups-raft, not by consensus=jgroups (builtin): set consensus=jgroups-raft,");
         start("jgroups-raft");
     }
 
     @Test
-    void directoryThatAnEarlierVersionWroteWithAnotherPluginOpens() {
-        start("jgroups");
+    void directoryThatAnEarlierVersionWroteWithAnotherPluginOpens() throws IOException {
+        startEarlierVersion();
 
         start("custom");
 
@@ -52,7 +66,12 @@ class ConsensusFileTest {
 
         start("jgroups");
 
-        assertRefused("jgroups-raft", "was written by consensus=jgroups,");
+        assertRefused("jgroups-raft", "was written by consensus=jgroups (builtin),");
+    }
+
+    private void startEarlierVersion() throws IOException {
+        start("jgroups");
+        Files.delete(path.resolve("consensus"));
     }
 
     private void start(String consensus) {

@@ -11,11 +11,14 @@ import io.gokafka.consensus.jgroups.stack.MainChannel;
 import io.gokafka.consensus.jgroups.stack.PeerCalls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
-/** The plugin {@code consensus=jgroups-raft}. */
+/** The plugin {@code consensus=jgroups-raft}, which new clusters get by default. */
 public final class JGroupsRaftProvider implements ConsensusProvider {
-    static final String NAME = "jgroups-raft";
-    static final JGroupsSettings.Keys KEYS = new JGroupsSettings.Keys("consensus." + NAME + ".");
+    private static final String NAME = "jgroups-raft";
+
+    /** Earlier versions of this plugin lack links, restores, throttles and unclean elections. */
+    private static final int FEATURE_LEVEL = 18;
 
     /** For {@link java.util.ServiceLoader}. */
     public JGroupsRaftProvider() {}
@@ -27,14 +30,24 @@ public final class JGroupsRaftProvider implements ConsensusProvider {
 
     @Override
     public List<ConfigKey<?>> settings() {
-        return KEYS.all();
+        return JGroupsSettings.keys(NAME);
+    }
+
+    @Override
+    public Map<String, List<String>> settingAliases() {
+        return JGroupsSettings.aliases(NAME);
+    }
+
+    @Override
+    public int featureLevel() {
+        return FEATURE_LEVEL;
     }
 
     @Override
     public Consensus start(ConsensusContext context) {
-        JGroupsSettings settings = KEYS.read(context.settings(), context.security());
+        JGroupsSettings settings = JGroupsSettings.of(NAME, context);
         LibraryMessages.register();
-        // The channel has a name of its own, so a broker of consensus=jgroups never joins a view with this broker.
+        // The channel has a name of its own, so a broker of the built-in engine never joins a view with this broker.
         ConsensusContext ofChannel = new ConsensusContext(
                 context.clusterId() + "/" + NAME,
                 context.self(),

@@ -48,8 +48,7 @@ final class KafkaBrokerConfigs {
             millis("group.consumer.min.heartbeat.interval.ms", "group-consumer-min-heartbeat-interval"),
             millis("group.consumer.max.heartbeat.interval.ms", "group-consumer-max-heartbeat-interval"),
             same("group.consumer.migration.policy", "group-migration"),
-            same("auto.leader.rebalance.enable", "consensus.jgroups.rebalance-leaders"),
-            same("auto.leader.rebalance.enable", "consensus.jgroups-raft.rebalance-leaders"));
+            same("auto.leader.rebalance.enable", "consensus.rebalance-leaders"));
 
     private static final List<DescribeConfig.Entry> FIXED = List.of(fixed(
             "offset.metadata.max.bytes",

@@ -245,7 +245,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         cluster().kernel().metadata().requireUpgradedConsensus("restores");
         if (cluster().kernel().metadata().replica().lacksProposeAt()) {
             throw invalid(
-                    "the cluster's consensus plugin cannot keep offsets: restore into a cluster with consensus=jgroups or jgroups-raft");
+                    "the cluster's consensus plugin cannot keep offsets: restore into a cluster with consensus=jgroups-raft or builtin");
         }
     }
 
