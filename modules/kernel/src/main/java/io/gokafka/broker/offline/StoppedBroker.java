@@ -72,7 +72,7 @@ public final class StoppedBroker implements AutoCloseable {
         return identity().storage();
     }
 
-    /** The name of the consensus plugin that wrote the data; empty for the default plugin, and for data of earlier versions. */
+    /** The name of the consensus plugin that wrote the data; empty for data of earlier versions, where that is usually the built-in engine. */
     public Optional<String> consensus() {
         return ConsensusFile.read(path());
     }
