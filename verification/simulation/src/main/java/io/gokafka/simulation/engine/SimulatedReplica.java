@@ -18,7 +18,7 @@ public interface SimulatedReplica {
         void send(BrokerId to, Packet packet);
     }
 
-    /** @param onEnd runs when the replica has closed or failed */
+    /** Opens a replica, which runs {@code onEnd} when it has closed or failed. */
     static SimulatedReplica open(Engine engine, ReplicaOptions options, Wire wire, Runnable onEnd) {
         return switch (engine) {
             case JGROUPS_RAFT -> new OfLibrary(options, wire, onEnd);

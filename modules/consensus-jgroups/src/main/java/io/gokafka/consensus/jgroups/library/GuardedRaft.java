@@ -182,6 +182,9 @@ final class GuardedRaft extends RAFT {
             boolean counts = group.followers().answered(sender, result);
             CommitTable.Entry known = commit_table.get(sender);
             if (counts && result.success() && (known == null || result.index() >= known.matchIndex())) {
+                // A former leader may have committed more than its slow disk has, which fails an assertion of the
+                // library.
+                result.commitIndex(Math.min(result.commitIndex(), result.index()));
                 super.handleAppendEntriesResponse(sender, term, result);
                 commitEarlierEntries();
             }

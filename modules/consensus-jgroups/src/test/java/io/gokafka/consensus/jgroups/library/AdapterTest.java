@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jgroups.Message;
 import org.jgroups.protocols.raft.AppendEntriesResponse;
+import org.jgroups.protocols.raft.AppendResult;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.protocols.raft.election.VoteRequest;
@@ -90,6 +91,18 @@ class AdapterTest {
         };
         a.propose();
         assertEquals(List.of(2L), commitAtSync);
+    }
+
+    @Test
+    void followerMayHaveCommittedMoreThanItAcknowledges() {
+        a.winElection(1);
+        a.propose();
+        AppendResult result = new AppendResult(AppendResult.Result.OK, 1).commitIndex(2);
+
+        a.receive(sentBy(B).putHeader(GuardedRaft.ID, new AppendEntriesResponse(1, result)));
+
+        assertEquals(List.of(), a.listener.failures());
+        assertEquals(1, a.commitIndex());
     }
 
     @Test

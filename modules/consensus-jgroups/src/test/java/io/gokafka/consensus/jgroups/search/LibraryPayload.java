@@ -21,7 +21,7 @@ record LibraryPayload(Kind kind, ByteBuffer bytes) implements Payload {
     /** A new copy. */
     Message read() {
         try {
-            return Util.messageFromBuffer(bytes.array(), 0, bytes.limit());
+            return Util.messageFromBuffer(bytes.array(), bytes.arrayOffset(), bytes.limit());
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 /** The situations that scenarios begin in. Real replicas reach each situation from a new group. */
 final class Starts {
     private static final Predicate<Packet> APPENDS = all(Payload.Kind.APPEND);
-    private static final Predicate<Packet> REQUESTS = packet -> packet.kind().asksForVote();
     private static final Predicate<Packet> VOTE_REQUESTS = all(Payload.Kind.VOTE_REQUEST);
+    private static final Predicate<Packet> REQUESTS = VOTE_REQUESTS.or(all(Payload.Kind.PRE_VOTE_REQUEST));
     private static final Predicate<Packet> VOTES = all(Payload.Kind.VOTE);
 
     private final Engine engine;
