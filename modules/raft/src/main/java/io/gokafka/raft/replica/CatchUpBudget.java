@@ -24,10 +24,14 @@ public final class CatchUpBudget {
     /** Enough to keep a fast network busy. Small enough to cross a slow network before a retry, and for a small heap with several peers. */
     public static final int BYTES = 16 << 20;
 
+    /** A read returns at least one whole batch or snapshot, which may be far larger than its share. So only this many run at once for a peer. */
+    private static final int MAX_READS = 2;
+
     private static final class Peer {
         private final Deque<Share> waiting = new ArrayDeque<>();
         private final AtomicLong held = new AtomicLong();
         private long taken;
+        private int reads;
     }
 
     /** The reservation for one message. */
@@ -36,6 +40,7 @@ public final class CatchUpBudget {
         private final Consumer<Share> onGranted;
         private int bytes;
         private boolean granted;
+        private boolean isReading;
 
         private Share(Peer peer, int bytes, Consumer<Share> onGranted) {
             this.peer = peer;
@@ -43,13 +48,14 @@ public final class CatchUpBudget {
             this.onGranted = onGranted;
         }
 
-        /** Corrects the reservation to the message's actual size. */
+        /** Ends the read, and corrects the reservation to the message's actual size. */
         public void resize(int actual) {
             synchronized (peer) {
                 if (granted) {
                     peer.taken += actual - bytes;
                     bytes = actual;
                 }
+                endRead();
             }
             serve(peer);
         }
@@ -60,8 +66,14 @@ public final class CatchUpBudget {
                 peer.waiting.remove(this);
                 peer.taken -= granted ? bytes : 0;
                 granted = false;
+                endRead();
             }
             serve(peer);
+        }
+
+        private void endRead() {
+            peer.reads -= isReading ? 1 : 0;
+            isReading = false;
         }
     }
 
@@ -124,7 +136,7 @@ public final class CatchUpBudget {
     }
 
     /**
-     * Requests a reservation for one message.
+     * Requests a reservation for one message. Resize it as soon as the message is read, because further reads wait for that.
      *
      * @param onGranted runs on the thread that grants the reservation, and must be short
      */
@@ -144,6 +156,8 @@ public final class CatchUpBudget {
             while (!peer.waiting.isEmpty() && hasRoom(peer, peer.waiting.getFirst().bytes)) {
                 Share next = peer.waiting.removeFirst();
                 next.granted = true;
+                next.isReading = true;
+                peer.reads++;
                 peer.taken += next.bytes;
                 served.add(next);
             }
@@ -153,6 +167,6 @@ public final class CatchUpBudget {
 
     /** A message that is larger than the whole budget is sent alone. */
     private boolean hasRoom(Peer peer, int bytes) {
-        return peer.taken == 0 || peer.taken + bytes <= size;
+        return peer.reads < MAX_READS && (peer.taken == 0 || peer.taken + bytes <= size);
     }
 }

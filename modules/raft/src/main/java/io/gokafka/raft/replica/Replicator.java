@@ -191,18 +191,21 @@ final class Replicator {
                 .ask(
                         to.replica(),
                         mostBytes,
-                        share -> whileLeading(() -> readIfIndexed(first, prevTerm, mostBytes), (leading, read) -> {
-                            if (read.isIndexed()) {
-                                wasRead(leading, to, first, read.chunk(), share);
-                            } else {
-                                readLater(to, share);
-                            }
-                        })));
+                        share -> whileLeading(
+                                () -> readIfIndexed(first, prevTerm, mostBytes, share), (leading, read) -> {
+                                    if (read.isIndexed()) {
+                                        wasRead(leading, to, first, read.chunk(), share);
+                                    } else {
+                                        readLater(to, share);
+                                    }
+                                })));
     }
 
-    private Read readIfIndexed(long first, long prevTerm, int mostBytes) {
+    private Read readIfIndexed(long first, long prevTerm, int mostBytes, CatchUpBudget.Share share) {
         try {
-            return new Read(true, IndexWaits.refuse(() -> readChunk(first, prevTerm, mostBytes)));
+            Optional<EntryChunk> chunk = IndexWaits.refuse(() -> readChunk(first, prevTerm, mostBytes));
+            share.resize(chunk.map(EntryChunk::length).orElse(0));
+            return new Read(true, chunk);
         } catch (NotIndexedException _) {
             return new Read(false, Optional.empty());
         }
@@ -261,7 +264,6 @@ final class Replicator {
             LeaderState leading, Progress to, long first, Optional<EntryChunk> chunk, CatchUpBudget.Share share) {
         to.reading(false);
         if (chunk.isPresent() && to.mode() == Progress.Mode.STREAM && to.next() == first && leading.feeds(to)) {
-            share.resize(chunk.get().length());
             countAgainstThrottle(to, chunk.get().length(), chunk.get().last());
             send(to, chunk.get(), commitToShow(to));
             to.sentBorrowing(seq, share);

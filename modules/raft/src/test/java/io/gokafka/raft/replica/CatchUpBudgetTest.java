@@ -10,6 +10,7 @@ import io.gokafka.api.storage.Vote;
 import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.tck.storage.Batches;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,22 @@ class CatchUpBudgetTest {
         assertEquals(64 << 20, CatchUpBudget.shareOf(256 << 20));
         assertEquals(12 << 20, CatchUpBudget.shareOf(100 << 20));
         assertEquals(4 << 20, CatchUpBudget.shareOf(64 << 20));
+    }
+
+    @Test
+    void onlyTwoReadsOfUnknownSizeRunAtOnce() {
+        List<CatchUpBudget.Share> granted = new ArrayList<>();
+        for (int group = 0; group < 8; group++) {
+            var _ = budget.ask(B, SIZE / 8, granted::add);
+        }
+        assertEquals(2, granted.size());
+
+        granted.get(0).resize(10);
+        assertEquals(3, granted.size());
+
+        granted.get(1).resize(20 * SIZE);
+        granted.get(2).resize(20 * SIZE);
+        assertEquals(3, granted.size());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.gokafka.raft.replica.CatchUpBudget;
 import io.gokafka.raft.replica.ThrottledCopy;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,9 +72,10 @@ final class CatchUp {
      * Starts a read. A failure stops the replica, unless the read was cancelled: the log may have been truncated or closed since.
      *
      * @param read runs on another thread
+     * @param size the result's bytes
      * @param next runs on the group's thread, and must give the share back
      */
-    <T> void read(int bytes, Supplier<T> read, BiConsumer<T, CatchUpBudget.Share> next) {
+    <T> void read(int bytes, Supplier<T> read, ToIntFunction<T> size, BiConsumer<T, CatchUpBudget.Share> next) {
         pending = group.options()
                 .catchUp()
                 .ask(
@@ -82,6 +84,7 @@ final class CatchUp {
                         share -> group.options().reads().execute(() -> {
                             try {
                                 T result = read.get();
+                                share.resize(size.applyAsInt(result));
                                 finish(share, () -> next.accept(result, share));
                             } catch (RuntimeException | Error fault) {
                                 finish(share, () -> {

@@ -156,13 +156,14 @@ final class Feed implements SpareFollowers.Follower {
             catchUp.read(
                     group.options().settings().maxMessage(),
                     () -> store.snapshots().load().orElseThrow(),
+                    snapshot -> snapshot.state().length,
                     this::sendSnapshot);
             return;
         }
         int bytes = catchUp.allowance(isThrottled, appendedBytes);
         long first = sent + 1;
         if (bytes > 0) {
-            catchUp.read(bytes, () -> read(store.log(), first, bytes), this::sendEntries);
+            catchUp.read(bytes, () -> read(store.log(), first, bytes), Feed::sizeOf, this::sendEntries);
         }
     }
 
@@ -174,6 +175,10 @@ final class Feed implements SpareFollowers.Follower {
         } catch (NotIndexedException | OffsetOutOfRangeException _) {
             return Optional.empty();
         }
+    }
+
+    private static int sizeOf(Optional<EntryRun> read) {
+        return read.map(run -> run.bytes().remaining()).orElse(0);
     }
 
     private void sendEntries(Optional<EntryRun> read, CatchUpBudget.Share share) {

@@ -47,8 +47,6 @@ final class Window {
         bytes += size;
         if (share == null) {
             budget.holdFor(follower, size);
-        } else {
-            share.resize(size);
         }
     }
 
