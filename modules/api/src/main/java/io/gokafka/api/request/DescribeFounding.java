@@ -41,6 +41,7 @@ public record DescribeFounding() implements Request<DescribeFounding.Result> {
      * @param consensus the name of the broker's consensus plugin; empty for earlier versions
      * @param defaultStorage the default storage plugin of the broker's cluster, or of the cluster that the broker would found; empty for earlier
      *     versions
+     * @param acceptsAnyConsensus whether the broker has no cluster, and would found one with any consensus that another founder needs
      */
     public record Result(
             Founder broker,
@@ -49,11 +50,24 @@ public record DescribeFounding() implements Request<DescribeFounding.Result> {
             List<BrokerId> listed,
             List<Founder> founders,
             Optional<String> consensus,
-            Optional<String> defaultStorage)
+            Optional<String> defaultStorage,
+            boolean acceptsAnyConsensus)
             implements Response {
         public Result {
             listed = List.copyOf(listed);
             founders = List.copyOf(founders);
+        }
+
+        /** Of a broker that needs the consensus that it names. */
+        public Result(
+                Founder broker,
+                Optional<String> clusterId,
+                Optional<UUID> freeToken,
+                List<BrokerId> listed,
+                List<Founder> founders,
+                Optional<String> consensus,
+                Optional<String> defaultStorage) {
+            this(broker, clusterId, freeToken, listed, founders, consensus, defaultStorage, false);
         }
 
         /** Of a broker that does not name a default storage. */

@@ -85,6 +85,8 @@ final class ConsensusChoiceTest {
     @Test
     void onlyConflictingNamesOfASettingCauseAWarning() {
         brokers.assertStartRefused("consensus.window", "node1", "consensus.windo=8MiB");
+        brokers.assertStartRefused("'consensus.jgroups.window'", "node1", "consensus.jgroups.windo=8MiB");
+        brokers.assertStartRefused("write builtin", "node1", "consensus=built-in");
         try (Logged logged = Logged.of(ConsensusPlugins.class)) {
             brokers.ready(
                     "node1",

@@ -127,8 +127,8 @@ final class ClusterEntry {
             return joinInviters();
         }
         if (allAnswered) {
-            own.consensus(
-                    join.proposal(replies)); // first: the others found no cluster until this broker has listed them
+            // First, because the others found no cluster until this broker has listed them.
+            own.proposeConsensus(join.proposal(replies), join.acceptsAnyConsensus());
             own.listed(FoundingRules.listed(replies));
         }
         return found(replies);

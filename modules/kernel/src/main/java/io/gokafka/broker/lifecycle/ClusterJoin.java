@@ -145,8 +145,15 @@ final class ClusterJoin {
 
     /** The consensus that this broker would found a cluster with, given what the other listed brokers have answered. */
     String proposal(List<JoinAddresses.Reply> replies) {
-        return consensus.among(
-                others(replies).map(DescribeFounding.Result::consensus).toList());
+        // A proposal that was itself adopted does not count, or two founders would keep each other on it.
+        return consensus.among(others(replies)
+                .filter(answer -> !answer.acceptsAnyConsensus())
+                .map(DescribeFounding.Result::consensus)
+                .toList());
+    }
+
+    boolean acceptsAnyConsensus() {
+        return consensus.acceptsAny();
     }
 
     private Stream<DescribeFounding.Result> others(List<JoinAddresses.Reply> replies) {

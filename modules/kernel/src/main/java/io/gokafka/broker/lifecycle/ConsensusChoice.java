@@ -32,6 +32,11 @@ record ConsensusChoice(String name, boolean followsCluster, Consumer<String> che
         return followsCluster ? PluginKeys.DEFAULT_CONSENSUS : name;
     }
 
+    /** Whether the broker has no reason for its proposal but that it is the default. */
+    boolean acceptsAny() {
+        return followsCluster && name.equals(PluginKeys.DEFAULT_CONSENSUS);
+    }
+
     /**
      * What this broker proposes once it has heard the other founders. Without a setting, it gives up the default for any other proposal:
      * that founder may be configured, hold the feature level, or run an earlier version, which waits until all others have its consensus.
@@ -39,7 +44,7 @@ record ConsensusChoice(String name, boolean followsCluster, Consumer<String> che
      * @param proposals empty for a founder that names no consensus
      */
     String among(List<Optional<String>> proposals) {
-        if (!followsCluster || !name.equals(PluginKeys.DEFAULT_CONSENSUS)) {
+        if (!acceptsAny()) {
             return name;
         }
         return proposals.stream()

@@ -29,7 +29,7 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
     /** The plugin until a cluster names another one. {@link ConsensusFile#claim} checks the result under the directory's lock. */
     ConsensusProvider initial(Path directory) {
         return isConfigured() || !DataDirectory.isOfMember(directory)
-                ? provider(config.settings().get(PluginKeys.CONSENSUS))
+                ? configured()
                 : neededBy(
                         "data directory " + directory,
                         ConsensusFile.read(directory).orElse(ConsensusNames.BUILTIN));
@@ -45,6 +45,14 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
                 name -> LoadedPlugins.checkSecurity(config.settings(), neededBy("the cluster", name)));
     }
 
+    private ConsensusProvider configured() {
+        try {
+            return provider(config.settings().get(PluginKeys.CONSENSUS));
+        } catch (ConfigException e) {
+            throw new ConfigException(e.getMessage() + ". " + ConsensusNames.ALIAS_HINT);
+        }
+    }
+
     private ConsensusProvider neededBy(String owner, String name) {
         try {
             return provider(name);
@@ -58,14 +66,14 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
         return plugins.consensusForTools(name);
     }
 
-    /** The keys of the other installed plugins that the configuration sets. */
-    List<ConfigKey<?>> keysSetBeside(ConsensusProvider chosen) {
+    /** The keys of the other installed plugins, if the configuration sets any consensus key. */
+    List<ConfigKey<?>> keysBeside(ConsensusProvider chosen) {
         if (!config.hasKeyUnder("consensus.")) {
             return List.of();
         }
         List<String> own = chosen.settings().stream().map(ConfigKey::name).toList();
         return plugins.consensusKeys().stream()
-                .filter(key -> !own.contains(key.name()) && config.origin(key).isPresent())
+                .filter(key -> !own.contains(key.name()))
                 .distinct()
                 .toList();
     }
@@ -74,7 +82,8 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
     ConsensusProvider announce(String name, Settings settings) {
         ConsensusProvider provider = plugins.consensus(name);
         Map<String, List<String>> aliases = provider.settingAliases();
-        keysSetBeside(provider).stream()
+        keysBeside(provider).stream()
+                .filter(key -> config.origin(key).isPresent())
                 .filter(key -> aliases.values().stream().noneMatch(names -> names.contains(key.name())))
                 .forEach(key ->
                         LOG.log(Level.WARNING, "the setting {0} has no effect with consensus={1}", key.name(), name));

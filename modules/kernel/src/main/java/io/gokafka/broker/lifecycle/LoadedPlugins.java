@@ -79,7 +79,7 @@ record LoadedPlugins(
                 .filter(name -> config.hasKeyUnder("object-store." + name + "."))
                 .forEach(name -> keys.addAll(plugins.objectStore(name).settings()));
         Settings settings =
-                config.resolve(Stream.of(keys, storageKeys, consensus.settings(), consensuses.keysSetBeside(consensus))
+                config.resolve(Stream.of(keys, storageKeys, consensus.settings(), consensuses.keysBeside(consensus))
                         .flatMap(List::stream)
                         .toList());
         checkSecurity(settings, consensus);

@@ -27,6 +27,7 @@ final class PeerAnswers {
 
     private final BrokerId id;
     private String consensus;
+    private boolean acceptsAnyConsensus;
     private Optional<OwnProcess> process = Optional.empty();
     private List<HostPort> claimants = List.of();
     private @Nullable Founder self;
@@ -88,9 +89,15 @@ final class PeerAnswers {
         return defaultStorage;
     }
 
-    /** Sets the consensus of this broker's cluster, before {@link #member}. Until then, the name is this broker's proposal as a founder. */
+    /** Sets the consensus of this broker's cluster, before {@link #member}. */
     synchronized void consensus(String name) {
+        proposeConsensus(name, false);
+    }
+
+    /** Sets the consensus that this broker would found a cluster with. */
+    synchronized void proposeConsensus(String name, boolean acceptsAny) {
         consensus = name;
+        acceptsAnyConsensus = acceptsAny;
     }
 
     synchronized void listed(List<BrokerId> brokers) {
@@ -125,7 +132,14 @@ final class PeerAnswers {
 
     synchronized DescribeFounding.Result describe() {
         return new DescribeFounding.Result(
-                self(), clusterId, freeToken, listed, founders, Optional.of(consensus), Optional.of(defaultStorage));
+                self(),
+                clusterId,
+                freeToken,
+                listed,
+                founders,
+                Optional.of(consensus),
+                Optional.of(defaultStorage),
+                acceptsAnyConsensus);
     }
 
     synchronized ContactBroker.Result contact(ContactBroker request) {

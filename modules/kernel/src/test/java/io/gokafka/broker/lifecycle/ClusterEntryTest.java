@@ -161,6 +161,27 @@ class ClusterEntryTest {
         assertEquals(expected, entered.consensus());
     }
 
+    /** The other founder has taken its proposal from a third, whose setting has been removed since. */
+    @Test
+    void founderDoesNotFollowAProposalThatWasItselfAdopted() throws Exception {
+        AtomicInteger questions = new AtomicInteger();
+
+        ClusterEntry.Entered entered = enter(
+                List.of(OWN_ADDRESS, second),
+                () -> false,
+                (_, _) -> CompletableFuture.completedFuture(new DescribeFounding.Result(
+                        other,
+                        Optional.empty(),
+                        free.freeToken(),
+                        free.listed(),
+                        List.of(),
+                        Optional.of(questions.incrementAndGet() > 2 ? "jgroups-raft" : "jgroups"),
+                        Optional.empty(),
+                        true)));
+
+        assertEquals("jgroups-raft", entered.consensus());
+    }
+
     @Test
     void brokerWithoutASettingJoinsAnEarlierVersionWithTheBuiltInEngine() throws Exception {
         ClusterEntry.Entered entered = enter(

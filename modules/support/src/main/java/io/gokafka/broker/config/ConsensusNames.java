@@ -13,6 +13,9 @@ public final class ConsensusNames {
 
     private static final String BUILTIN_ALIAS = "builtin";
 
+    /** For a message that lists the installed plugins by their stored names. */
+    public static final String ALIAS_HINT = "For the built-in engine, write " + BUILTIN_ALIAS + " or " + BUILTIN;
+
     private ConsensusNames() {}
 
     /** The name that is stored and reported for a value of the setting {@code consensus}. */
