@@ -124,10 +124,9 @@ public final class BrokerStartup {
         DataDirectory directory = parts.add("data directory", DataDirectory.open(config.dataDirectory(), self));
         createdAt = directory.identity().isPresent() ? 0 : System.currentTimeMillis();
         Admission.checkStored(directory.path());
-        directory
-                .identity()
-                .ifPresent(
-                        _ -> ConsensusFile.claim(directory, plugins.consensus().name()));
+        if (directory.identity().isPresent()) {
+            ConsensusFile.claim(directory, plugins.consensus().name());
+        }
         StorageChoice choice = plugins.storages().choose(directory);
         answers.defaultStorage(
                 directory.identity().isPresent() ? DefaultStorageFile.read(directory) : choice.proposal(holdsLevel()));

@@ -102,8 +102,7 @@ final class ClusterJoin {
     }
 
     private Entered joinWithConsensusOf(HostPort member) throws InterruptedException {
-        // Asks first, because a member of an earlier version would take in a broker of any consensus, and never reach
-        // it.
+        // Ask first: a member of an earlier version would take in a broker of any consensus, and never reach it.
         Optional<String> ofCluster = consensusOf(member);
         String chosen = consensus.in(ofCluster);
         if (!ConsensusNames.match(chosen, ofCluster)) {
