@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * The library's {@link RAFT} with guards. The library keeps the term and the role, batches and sends proposals, counts
  * acknowledgements and moves the commit index.
  *
- * <p><b>Threading.</b> For the group's thread. The library's own thread is not started: it would run beside the election's
- * threads, and it is stopped by an interrupt, which closes the log's files.
+ * <p><b>Threading.</b> For the group's thread. The library's own thread is not started: it would run beside the
+ * group's thread, and it is stopped by an interrupt, which closes the log's files.
  */
 final class GuardedRaft extends RAFT {
     static final short ID = RAFT_ID;
@@ -182,8 +182,7 @@ final class GuardedRaft extends RAFT {
             boolean counts = group.followers().answered(sender, result);
             CommitTable.Entry known = commit_table.get(sender);
             if (counts && result.success() && (known == null || result.index() >= known.matchIndex())) {
-                // A former leader may have committed more than its slow disk has, which fails an assertion of the
-                // library.
+                // A former leader may have committed more than its slow disk has. The library asserts otherwise.
                 result.commitIndex(Math.min(result.commitIndex(), result.index()));
                 super.handleAppendEntriesResponse(sender, term, result);
                 commitEarlierEntries();
