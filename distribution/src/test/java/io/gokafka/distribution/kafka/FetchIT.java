@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -24,7 +26,12 @@ import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,6 +49,43 @@ class FetchIT {
 
     FetchIT(Kafka kafka) {
         this.kafka = kafka;
+    }
+
+    /** A consumer validates its position over the connection that its fetch is parked on, and sends the next fetch before it reads the result. */
+    @Test
+    void parkedFetchDoesNotHoldUpTheValidationOfAPosition() throws IOException {
+        String topic = kafka.topic(1);
+        short version = 12;
+        FetchRequestData fetch = new FetchRequestData()
+                .setMaxWaitMs(600_000)
+                .setMinBytes(1)
+                .setSessionEpoch(0)
+                .setTopics(List.of(new FetchRequestData.FetchTopic()
+                        .setTopic(topic)
+                        .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1_000)))));
+        try (Admin admin = kafka.admin()) {
+            Node leader = Kafka.describe(admin, topic).partitions().getFirst().leader();
+            try (RawConnection connection = new RawConnection(leader.host() + ":" + leader.port())) {
+                connection.send(ApiKeys.FETCH, version, fetch);
+                connection.send(ApiKeys.OFFSET_FOR_LEADER_EPOCH, (short) 4, new OffsetForLeaderEpochRequestData());
+                FetchResponseData first = new FetchResponseData(connection.receive((short) 1), version);
+                var _ = connection.receive((short) 1);
+
+                fetch.setSessionId(first.sessionId()).setSessionEpoch(1).setTopics(List.of());
+                FetchResponseData second =
+                        new FetchResponseData(connection.call(ApiKeys.FETCH, version, fetch), version);
+
+                kafka.fill(topic, 0, 1);
+                FetchResponseData third = new FetchResponseData(
+                        connection.call(ApiKeys.FETCH, version, fetch.setSessionEpoch(2)), version);
+
+                assertEquals(
+                        0, first.responses().getFirst().partitions().getFirst().errorCode());
+                assertEquals(List.of(), second.responses());
+                assertEquals(
+                        1, third.responses().getFirst().partitions().getFirst().highWatermark());
+            }
+        }
     }
 
     @Test

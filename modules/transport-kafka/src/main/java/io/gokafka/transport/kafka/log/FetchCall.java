@@ -9,6 +9,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
+import io.gokafka.transport.kafka.api.ParkedFetch;
 import io.gokafka.transport.kafka.api.SliceRecords;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -46,7 +48,12 @@ final class FetchCall {
     private final Requests requests;
     private final int limit;
     private final RackReads racks = new RackReads();
-    private final CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
+    private final ParkedFetch<FetchResponseData> answer = new ParkedFetch<>();
+    /** Set by whoever responds: this call when it has read, or the call that replaces it when the wait is cut short. */
+    private final AtomicBoolean isClaimed = new AtomicBoolean();
+    /** Completes when the read or the wait is no longer wanted. */
+    private final CompletableFuture<Boolean> abandoned = new CompletableFuture<>();
+
     private final Map<FetchWanted, Fetched> refused = new HashMap<>();
     private final SequencedMap<FetchWanted, String> named = new LinkedHashMap<>();
 
@@ -66,6 +73,33 @@ final class FetchCall {
         this.topics = topics;
         this.requests = requests;
         this.limit = limit;
+        answer.onHurry(this::readNow);
+        var _ = answer.whenComplete((_, _) -> {
+            if (answer.isCancelled()) {
+                abandoned.complete(true);
+            }
+        });
+    }
+
+    /** Gives up the wait, and responds with a second call that does not wait. */
+    private void readNow() {
+        if (!isClaimed.compareAndSet(false, true)) {
+            return;
+        }
+        abandoned.complete(true);
+        FetchCall now = new FetchCall(request, call, context, topics, requests, limit);
+        var _ = now.answer.whenComplete((response, fault) -> {
+            if (fault == null) {
+                complete(response);
+            } else {
+                answer.completeExceptionally(fault);
+            }
+        });
+        try {
+            now.submit(context.wanted(), 0);
+        } catch (RuntimeException | Error e) { // the connection waits for an outcome
+            answer.completeExceptionally(e);
+        }
     }
 
     /** Has the broker wait for all partitions, and read them. */
@@ -100,7 +134,7 @@ final class FetchCall {
             if (isLent) {
                 watch.close();
             }
-            answer.completeExceptionally(e);
+            fail(e);
         }
     }
 
@@ -108,7 +142,7 @@ final class FetchCall {
         toRead = partitions;
         partitions.forEach(this::resolve);
         if (named.isEmpty()) {
-            finish(List.of());
+            read(new Fetch.Result(List.of()), null);
             return;
         }
         List<Fetch.Partition> known = new ArrayList<>();
@@ -122,11 +156,13 @@ final class FetchCall {
     }
 
     private void onCancel(Runnable action) {
-        var _ = answer.whenComplete((_, _) -> {
-            if (answer.isCancelled()) {
-                action.run();
-            }
-        });
+        var _ = abandoned.thenRun(action);
+    }
+
+    private void fail(Throwable fault) {
+        if (!abandoned.isDone()) {
+            answer.completeExceptionally(fault);
+        }
     }
 
     private Optional<String> topicName(FetchKey key) {
@@ -175,7 +211,7 @@ final class FetchCall {
     }
 
     private void read(Fetch.@Nullable Result result, @Nullable Throwable fault) {
-        if (answer.isDone()) {
+        if (answer.isDone() || !isClaimed.compareAndSet(false, true)) {
             close(result);
             return;
         }

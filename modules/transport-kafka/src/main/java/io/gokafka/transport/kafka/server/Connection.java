@@ -58,6 +58,7 @@ final class Connection {
     private final MetadataTimer metadataTimer;
     private final FrameReader frames;
     private final Lane lane = new Lane(PIPELINE);
+    private final LeaderChangeShortcut shortcut = new LeaderChangeShortcut();
     private final AnswerWriter answers;
     private final ThrottledProduce throttledProduce;
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -249,6 +250,7 @@ final class Connection {
             throttle.beforeRequest(frame, login, remote);
             boolean isThrottledProduce = throttle.lasts(ThrottledProduce.SHORTEST_WAIT)
                     && frame.api().key() == ApiKeys.PRODUCE;
+            shortcut.arrived(frame.api().key(), longPoll.get());
             lane.enter(frame.api().isPipelined() && !isThrottledProduce);
             entered = true;
             // The answer before it may have been a large one.
@@ -269,6 +271,7 @@ final class Connection {
                 frame.memory().close();
             }
             keepIfLongPoll(pending);
+            shortcut.dispatched(pending);
             answers.add(pending);
             handedOver = true;
         } finally {
