@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,9 @@ final class FetchAttempt {
 
     /** Locks need a synced write, which may meet a slow disk or a change of the coordinator. */
     private static final Duration LOCKS_WAIT = Duration.ofSeconds(5);
+
+    /** How often a fetch checks that this broker still leads a partition whose queue is being loaded. */
+    private static final Duration LEADER_CHECK = Duration.ofMillis(50);
 
     private static final long FIRST_PAUSE_NANOS = 50_000;
     private static final long LONGEST_PAUSE_NANOS = 10_000_000;
@@ -191,11 +195,15 @@ final class FetchAttempt {
             topics.checkMayOpen(key);
         }
         CompletableFuture<ShareQueue> attached = usable.orElseGet(() -> attach(part, key));
-        if (!attached.isDone()) {
-            return Optional.empty();
-        }
         if (attached.isCompletedExceptionally()) {
             part.entry.detach(); // the member hears of the failure once, and the next fetch tries again
+        }
+        if (attached.state() != Future.State.SUCCESS) {
+            // A load can wait seconds for its coordinator. The member must not miss a change of leader meanwhile.
+            var _ = services.led(key.topicId(), key.partition());
+        }
+        if (!attached.isDone()) {
+            return Optional.empty();
         }
         ShareQueue queue = attached.join();
         part.queue = queue;
@@ -247,8 +255,9 @@ final class FetchAttempt {
             watch(part);
             if (part.queue != null) {
                 untilWork = Math.min(untilWork, part.queue.nanosUntilWork());
-            } else if (hasAttached) {
-                limit = Math.max(limit, LOAD_WAIT.toNanos());
+            } else if (part.failure == null) {
+                untilWork = Math.min(untilWork, LEADER_CHECK.toNanos());
+                limit = hasAttached ? Math.max(limit, LOAD_WAIT.toNanos()) : limit;
             }
         }
         long now = System.nanoTime();
