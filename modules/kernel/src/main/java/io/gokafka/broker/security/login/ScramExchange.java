@@ -8,6 +8,7 @@ import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.Session;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,9 +21,14 @@ final class ScramExchange implements SaslExchange {
     private static final Pattern FINAL =
             Pattern.compile("(?<bare>c=(?<binding>[^,]+),r=(?<nonce>[^,]+)(?:,.*)?),p=(?<proof>[A-Za-z0-9+/=]{1,88})");
 
-    /** What the first round has settled; {@code transcript} is the beginning of the RFC's {@code AuthMessage}. */
+    /** What the first round has settled. {@code credentials} are all that the user had then, and {@code transcript} is the beginning of the RFC's {@code AuthMessage}. */
     private record Challenge(
-            String user, ScramCredential credential, String header, String clientNonce, String transcript) {}
+            String user,
+            List<ScramCredential> credentials,
+            ScramCredential credential,
+            String header,
+            String clientNonce,
+            String transcript) {}
 
     private final ScramMechanism mechanism;
     private final Users users;
@@ -50,11 +56,17 @@ final class ScramExchange implements SaslExchange {
             throw attempt.malformed();
         }
         String user = first.group("user").replace("=2C", ",").replace("=3D", "=");
+        List<ScramCredential> credentials = users.credentials(user); // first, so that no change goes unnoticed
         ScramCredential credential = users.toCheck(user, mechanism);
         String answer = "r=" + first.group("nonce") + serverNonce + ",s=" + base64(credential.salt()) + ",i="
                 + credential.iterations();
         challenge = new Challenge(
-                user, credential, first.group("header"), first.group("nonce"), first.group("bare") + "," + answer);
+                user,
+                credentials,
+                credential,
+                first.group("header"),
+                first.group("nonce"),
+                first.group("bare") + "," + answer);
         return answer;
     }
 
@@ -68,6 +80,7 @@ final class ScramExchange implements SaslExchange {
         String transcript = sent.transcript() + "," + last.group("bare");
         byte[] proof = proof(last.group("proof"));
         session = attempt.byPassword(sent.user(), () -> {
+            users.checkUnchanged(sent.user(), sent.credentials());
             if (!proves(proof, sent.credential(), transcript)) {
                 throw users.wrong(sent.user());
             }

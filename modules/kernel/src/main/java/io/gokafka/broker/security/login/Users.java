@@ -189,9 +189,20 @@ public final class Users {
     Session login(String name, ScramCredential credential) {
         Password stored = password(name);
         if (!stored.credentials().contains(credential)) {
-            throw new RequestException(ErrorCode.UNAVAILABLE, "the password was set during the login; try again");
+            throw changedDuringLogin();
         }
         return session(name, credential, stored);
+    }
+
+    /** A proof for the salt of a decoy or of a replaced password fails even if the password is right, and clients never retry a wrong password. */
+    void checkUnchanged(String name, List<ScramCredential> before) {
+        if (!credentials(name).equals(before)) {
+            throw changedDuringLogin();
+        }
+    }
+
+    private static RequestException changedDuringLogin() {
+        return new RequestException(ErrorCode.UNAVAILABLE, "the password was set during the login; try again");
     }
 
     private Optional<ScramCredential> fitting(List<ScramCredential> credentials, String password, List<String> source) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.SaslExchange;
 import io.gokafka.api.security.ScramCredential;
@@ -13,6 +14,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.security.audit.Audit;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +57,21 @@ class ScramExchangeTest {
         assertNotEquals(answer(exchange("n"), "n,,n=nobody,r=x"), answer(exchange("n"), "n,,n=other,r=x"));
     }
 
+    /** Clients retry after {@code UNAVAILABLE}, which closes their connection, but never after a wrong password. */
+    @Test
+    void userWhoAppearsBetweenTheRoundsIsAskedToTryAgain() throws Exception {
+        Map<String, List<ScramCredential>> known = new HashMap<>();
+        SaslExchange exchange = exchange(SERVER_NONCE, known);
+        answer(exchange, FIRST);
+
+        known.put("user", List.of(pencil()));
+
+        assertEquals(
+                ErrorCode.UNAVAILABLE,
+                assertThrows(RequestException.class, () -> answer(exchange, FINAL))
+                        .code());
+    }
+
     @Test
     void nobodyActsAsAnother() {
         assertThrows(RequestException.class, () -> answer(exchange("n"), "n,a=admin,n=user,r=x"));
@@ -64,14 +81,20 @@ class ScramExchangeTest {
         return new String(exchange.answer(message.getBytes(UTF_8)), UTF_8);
     }
 
-    private static SaslExchange exchange(String nonce) {
+    private static ScramCredential pencil() {
         ScramMechanism sha = ScramMechanism.SHA_256;
         byte[] salt = Base64.getDecoder().decode("W22ZaJ0SNY7soEsUEjb6gQ==");
-        Users users = new Users(
-                Map.of("user", List.of(ScramCredential.ofSalted(sha, 4096, salt, sha.salted("pencil", salt, 4096)))),
-                () -> ClusterImage.EMPTY);
+        return ScramCredential.ofSalted(sha, 4096, salt, sha.salted("pencil", salt, 4096));
+    }
+
+    private static SaslExchange exchange(String nonce) {
+        return exchange(nonce, Map.of("user", List.of(pencil())));
+    }
+
+    private static SaslExchange exchange(String nonce, Map<String, List<ScramCredential>> known) {
+        Users users = new Users(known, () -> ClusterImage.EMPTY);
         return new ScramExchange(
-                sha,
+                ScramMechanism.SHA_256,
                 users,
                 new Attempt("SCRAM", "h:1", new Slowdown(() -> 0), new Audit(Optional.empty(), InstantSource.system())),
                 nonce);
