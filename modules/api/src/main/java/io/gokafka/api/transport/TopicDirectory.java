@@ -38,6 +38,19 @@ public interface TopicDirectory {
         return Optional.empty();
     }
 
+    /** Whose directory this is; empty while the broker does not know yet, as during its start. */
+    default Optional<Owner> owner() {
+        return Optional.empty();
+    }
+
+    /**
+     * A broker, as clients identify it.
+     *
+     * @param clusterId the cluster's id in metadata responses
+     * @param brokerNumber the broker's number, which is its node id in the Kafka protocol
+     */
+    record Owner(String clusterId, int brokerNumber) {}
+
     /**
      * A topic.
      *

@@ -58,6 +58,14 @@ public final class TopicIndex implements TopicDirectory {
     }
 
     @Override
+    public Optional<Owner> owner() {
+        return Optional.ofNullable(cluster)
+                .flatMap(known -> images.get()
+                        .broker(known.self())
+                        .map(self -> new Owner(known.publicClusterId(), self.number())));
+    }
+
+    @Override
     public ReadAdvice advise(String topic, int partition, String rack) {
         ClusterDirectory known = cluster;
         return known == null ? new ReadAdvice.Leader() : known.advise(topic, partition, rack);

@@ -31,6 +31,6 @@ final class ServedApis {
         all.addAll(TransactionApis.all(requests));
         all.addAll(SecurityApis.all(requests, context.security().mode()));
         all.addAll(AbsentApis.all());
-        return KafkaApis.of(all, requests);
+        return KafkaApis.of(all, requests, topics);
     }
 }

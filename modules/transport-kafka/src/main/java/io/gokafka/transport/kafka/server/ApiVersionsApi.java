@@ -1,12 +1,14 @@
 package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.Feature;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -34,11 +36,13 @@ final class ApiVersionsApi extends AbstractApi<ApiVersionsRequestData> {
     /** Older clients break at a feature whose oldest version is 0 (KAFKA-17011). */
     private static final int OPTIONAL_FEATURES = 4;
 
+    private static final int NO_NODE = -1;
     private static final String JAVA_CLIENT = "apache-kafka-java";
 
     private final ApiVersionCollection versions;
     private final Supplier<List<Feature>> features;
     private final BooleanSupplier isSuspended;
+    private final Supplier<Optional<TopicDirectory.Owner>> identity;
 
     /**
      * Makes it.
@@ -46,9 +50,13 @@ final class ApiVersionsApi extends AbstractApi<ApiVersionsRequestData> {
      * @param others what it tells of, beside itself
      * @param features what the broker knows and the cluster uses, as far as that can be told without waiting
      */
-    ApiVersionsApi(Collection<Api<?>> others, Supplier<List<Feature>> features, BooleanSupplier isSuspended) {
-        // Not version 5, in which clients say which cluster and node they expect: that is not looked at.
-        super(ApiKeys.API_VERSIONS, 0, 4);
+    ApiVersionsApi(
+            Collection<Api<?>> others,
+            Supplier<List<Feature>> features,
+            BooleanSupplier isSuspended,
+            Supplier<Optional<TopicDirectory.Owner>> identity) {
+        super(ApiKeys.API_VERSIONS, 0, 5);
+        this.identity = identity;
         this.features = features;
         this.isSuspended = isSuspended;
         versions = new ApiVersionCollection(others.size() + 1);
@@ -70,15 +78,30 @@ final class ApiVersionsApi extends AbstractApi<ApiVersionsRequestData> {
             // kafka-python would take a closed connection for a very old broker, and for good.
             return CompletableFuture.failedFuture(new ConnectionEndException("the other brokers have taken over"));
         }
-        if (call.version() >= 3 && !isNamed(request)) {
-            return CompletableFuture.completedFuture(
-                    new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code()));
+        // From version 5 on, a client may name the cluster and the node that it expects, but only both (KIP-1242).
+        boolean expectsBroker = request.clusterId() != null;
+        if ((call.version() >= 3 && !isNamed(request)) || expectsBroker != (request.nodeId() != NO_NODE)) {
+            return refusal(Errors.INVALID_REQUEST);
+        }
+        if (expectsBroker) {
+            Optional<TopicDirectory.Owner> self = identity.get();
+            if (self.isEmpty()) {
+                return CompletableFuture.failedFuture(
+                        new ConnectionEndException("the broker has not joined its cluster yet"));
+            }
+            if (!self.get().equals(new TopicDirectory.Owner(request.clusterId(), request.nodeId()))) {
+                return refusal(Errors.REBOOTSTRAP_REQUIRED);
+            }
         }
         ApiVersionsResponseData answer = new ApiVersionsResponseData().setApiKeys(versions.duplicate());
         if (call.version() >= 3) { // the first that has a place for them
             features.get().forEach(feature -> tell(answer, feature, call.version()));
         }
         return CompletableFuture.completedFuture(answer);
+    }
+
+    private static CompletableFuture<ApiVersionsResponseData> refusal(Errors error) {
+        return CompletableFuture.completedFuture(new ApiVersionsResponseData().setErrorCode(error.code()));
     }
 
     private static void tell(ApiVersionsResponseData answer, Feature feature, short version) {

@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Api;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,9 +25,9 @@ public final class KafkaApis {
         this.byKey = byKey;
     }
 
-    /** See {@link #of(Collection, Requests)}; {@code ApiVersions} tells of no features. */
+    /** See {@link #of(Collection, Requests, TopicDirectory)}; {@code ApiVersions} tells of no features. */
     public static KafkaApis of(Collection<Api<?>> apis) {
-        return create(apis, List::of, () -> false);
+        return create(apis, List::of, () -> false, TopicDirectory.EMPTY);
     }
 
     /**
@@ -34,14 +35,17 @@ public final class KafkaApis {
      *
      * @throws IllegalArgumentException when two serve the same key, or one has versions that its messages do not have
      */
-    public static KafkaApis of(Collection<Api<?>> apis, Requests broker) {
-        return create(apis, broker::features, broker::isSuspended);
+    public static KafkaApis of(Collection<Api<?>> apis, Requests broker, TopicDirectory topics) {
+        return create(apis, broker::features, broker::isSuspended, topics);
     }
 
     private static KafkaApis create(
-            Collection<Api<?>> apis, Supplier<List<Feature>> features, BooleanSupplier isSuspended) {
+            Collection<Api<?>> apis,
+            Supplier<List<Feature>> features,
+            BooleanSupplier isSuspended,
+            TopicDirectory topics) {
         List<Api<?>> all = new ArrayList<>(apis);
-        all.add(new ApiVersionsApi(apis, features, isSuspended));
+        all.add(new ApiVersionsApi(apis, features, isSuspended, topics::owner));
         SortedMap<Short, Api<?>> byKey = new TreeMap<>();
         for (Api<?> api : all) {
             checkVersions(api);

@@ -3,11 +3,17 @@ package io.gokafka.transport.kafka.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gokafka.api.request.Feature;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Wire;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The features of the cluster, as Kafka's clients hear of them. */
 class ApiVersionsApiTest {
@@ -19,7 +25,7 @@ class ApiVersionsApiTest {
     private static ApiVersionsResponseData ask(int version, List<Feature> features) {
         ApiVersionsRequestData request =
                 new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");
-        ApiVersionsApi api = new ApiVersionsApi(List.of(), () -> features, () -> false);
+        ApiVersionsApi api = new ApiVersionsApi(List.of(), () -> features, () -> false, Optional::empty);
         return Wire.call(ApiVersionsResponseData.class, api, request, version);
     }
 
@@ -51,6 +57,29 @@ class ApiVersionsApiTest {
         assertEquals(List.of(), supported(ask(2, FEATURES)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ours, 2, NONE",
+        ", -1, NONE",
+        "ours, 3, REBOOTSTRAP_REQUIRED",
+        "theirs, 2, REBOOTSTRAP_REQUIRED",
+        "ours, -1, INVALID_REQUEST",
+        ", 2, INVALID_REQUEST"
+    })
+    void aClientThatExpectsAnotherBrokerMustBootstrapAgain(@Nullable String cluster, int node, Errors expected) {
+        ApiVersionsApi api = new ApiVersionsApi(
+                List.of(), List::of, () -> false, () -> Optional.of(new TopicDirectory.Owner("ours", 2)));
+        ApiVersionsRequestData request = new ApiVersionsRequestData()
+                .setClientSoftwareName("test")
+                .setClientSoftwareVersion("1")
+                .setClusterId(cluster)
+                .setNodeId(node);
+
+        assertEquals(
+                expected.code(),
+                Wire.call(ApiVersionsResponseData.class, api, request, 5).errorCode());
+    }
+
     @Test
     void aBrokerThatStartsHasNoFeaturesYet() {
         ApiVersionsResponseData answer = ask(4, List.of());
@@ -61,7 +90,7 @@ class ApiVersionsApiTest {
 
     @Test
     void aSuspendedBrokerAnswersAClientThatGuessesTheVersion() {
-        ApiVersionsApi api = new ApiVersionsApi(List.of(), List::of, () -> true);
+        ApiVersionsApi api = new ApiVersionsApi(List.of(), List::of, () -> true, Optional::empty);
         assertEquals(
                 1,
                 Wire.call(ApiVersionsResponseData.class, api, new ApiVersionsRequestData(), 0)

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.transport.kafka.api.Api;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class UnservedClientsTest {
-    private static final Api<?> API = new ApiVersionsApi(List.of(), List::of, () -> false);
+    private static final Api<?> API = new ApiVersionsApi(List.of(), List::of, () -> false, Optional::empty);
 
     private long nanos;
     private final UnservedClients clients = new UnservedClients(() -> nanos);
