@@ -6,6 +6,7 @@ import io.gokafka.api.LogId;
 import io.gokafka.api.storage.ReplicaStore;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -99,6 +100,22 @@ public interface Consensus extends AutoCloseable {
 
     /** Tells the other brokers that this broker is about to stop, so that no leadership returns here. The replicas go on working. Does not block. */
     default void announceStop() {}
+
+    /**
+     * The other brokers that have {@linkplain #announceStop announced a stop}, until they run again. They are not chosen as leaders, and their
+     * absence is not logged as a fault. Is cheap, and never waits. Empty by default.
+     */
+    default Set<BrokerId> stopping() {
+        return Set.of();
+    }
+
+    /**
+     * How long a preferred leader must be absent before the broker spreads its partitions evenly over the survivors; five seconds by default.
+     * Empty when the operator has turned automatic leader rebalancing off. Asked once, at the start.
+     */
+    default Optional<Duration> rebalanceDelay() {
+        return Optional.of(Duration.ofSeconds(5));
+    }
 
     /** Leaves the cluster in an orderly way and releases the address. */
     @Override

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Finds the pairs of running brokers that do not reach each other. For the holder of the monitor's lock. */
 final class BrokenLinks {
     /** A broker that has just appeared is still connecting to the other brokers. */
-    private static final Duration TO_CONNECT = Duration.ofSeconds(5);
+    static final Duration TO_CONNECT = Duration.ofSeconds(5);
 
     /** Brokers notice a dead peer at different times, which looks like a broken link meanwhile. */
     private static final Duration TO_AGREE = Duration.ofSeconds(1);
@@ -33,12 +33,23 @@ final class BrokenLinks {
         for (BrokerId one : connected) {
             Heartbeat.Report report = reports.get(one);
             for (BrokerId other : connected) {
-                if (report != null && !report.reaches().contains(other)) {
+                if (report != null && !report.reaches().contains(other) && !isExplainedByFreeze(one, other, reports)) {
                     missing.add(one.compareTo(other) < 0 ? new BrokenLink(one, other) : new BrokenLink(other, one));
                 }
             }
         }
         age(missingFor, missing, tick);
+    }
+
+    /** A freeze of about the failure timeout drops some of a broker's links and not others. Only a third broker can tell that from a network fault. */
+    private boolean isExplainedByFreeze(BrokerId one, BrokerId other, Map<BrokerId, Heartbeat.Report> reports) {
+        boolean wasBroken = all().stream().anyMatch(link -> link.ends().containsAll(List.of(one, other)));
+        return !wasBroken
+                && reports.entrySet().stream()
+                        .filter(witness -> !witness.getKey().equals(one)
+                                && !witness.getKey().equals(other))
+                        .map(witness -> witness.getValue().thawed())
+                        .anyMatch(thawed -> thawed.contains(one) || thawed.contains(other));
     }
 
     List<BrokenLink> all() {

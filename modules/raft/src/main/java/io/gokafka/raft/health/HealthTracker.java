@@ -16,6 +16,8 @@ final class HealthTracker {
     private final Map<BrokerId, FaultHistory> members = new TreeMap<>();
     private final BrokenLinks brokenLinks = new BrokenLinks();
 
+    private final Set<BrokerId> stopping = new HashSet<>();
+
     void members(Set<BrokerId> now) {
         members.keySet().retainAll(now);
         now.forEach(member -> members.putIfAbsent(member, new FaultHistory()));
@@ -50,6 +52,17 @@ final class HealthTracker {
         reachedByOthers.removeAll(reports.keySet());
         return new ClusterHealth(
                 reachedByOthers, brokenLinks.all(), hasOldPeer ? Map.of() : SuspectRules.suspects(reports, members()));
+    }
+
+    /** The peers whose last report announced a stop. A peer that is back without a report runs a version without heartbeats. */
+    Set<BrokerId> stopping(Map<BrokerId, Report> reports, Set<BrokerId> view, BrokerId self) {
+        stopping.removeIf(broker -> view.contains(broker) || !members.containsKey(broker));
+        reports.forEach((broker, report) -> {
+            if (report.isStopping() && !broker.equals(self)) {
+                stopping.add(broker);
+            }
+        });
+        return Set.copyOf(stopping);
     }
 
     private Set<BrokerId> running(Map<BrokerId, Report> reports) {

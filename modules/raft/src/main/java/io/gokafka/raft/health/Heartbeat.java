@@ -30,9 +30,18 @@ public record Heartbeat(Kind kind, boolean hearsYou, Report report) {
      * @param syncMillis how long the sender's syncs have taken for some seconds; 0 for a quick disk
      * @param isStopping whether the sender is handing its leadership over for a stop
      * @param complaints the brokers that are suspect in the sender's opinion
+     * @param thawed the peers that the sender has lately heard again after a long silence. Earlier versions report none
      */
     public record Report(
-            Set<BrokerId> reaches, int syncMillis, boolean isStopping, Map<BrokerId, Complaint> complaints) {}
+            Set<BrokerId> reaches,
+            int syncMillis,
+            boolean isStopping,
+            Map<BrokerId, Complaint> complaints,
+            Set<BrokerId> thawed) {
+        static Report reaching(Set<BrokerId> brokers) {
+            return new Report(brokers, 0, false, Map.of(), Set.of());
+        }
+    }
 
     /**
      * One broker's opinion that a broker is suspect.

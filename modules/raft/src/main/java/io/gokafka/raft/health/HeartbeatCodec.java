@@ -43,10 +43,7 @@ public final class HeartbeatCodec {
     }
 
     private static void write(Heartbeat.Report report, DataOutput out) throws IOException {
-        out.writeShort(report.reaches().size());
-        for (BrokerId broker : report.reaches()) {
-            out.writeUTF(broker.value());
-        }
+        write(report.reaches(), out);
         out.writeInt(report.syncMillis());
         out.writeBoolean(report.isStopping());
         out.writeShort(report.complaints().size());
@@ -54,6 +51,14 @@ public final class HeartbeatCodec {
             out.writeUTF(each.getKey().value());
             out.writeUTF(each.getValue().reason().name());
             out.writeBoolean(each.getValue().isOngoing());
+        }
+        write(report.thawed(), out);
+    }
+
+    private static void write(Set<BrokerId> brokers, DataOutput out) throws IOException {
+        out.writeShort(brokers.size());
+        for (BrokerId broker : brokers) {
+            out.writeUTF(broker.value());
         }
     }
 
@@ -63,7 +68,7 @@ public final class HeartbeatCodec {
      * @throws IOException when the bytes are no heartbeat
      */
     public static Heartbeat decode(byte[] bytes, int offset, int length) throws IOException {
-        DataInput in = new DataInputStream(new ByteArrayInputStream(bytes, offset, length));
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, offset, length));
         try {
             return new Heartbeat(KINDS.get(in.readUnsignedByte()), in.readBoolean(), readReport(in));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -71,11 +76,16 @@ public final class HeartbeatCodec {
         }
     }
 
-    private static Heartbeat.Report readReport(DataInput in) throws IOException {
-        Set<BrokerId> reaches = new HashSet<>();
+    private static Set<BrokerId> readBrokers(DataInput in) throws IOException {
+        Set<BrokerId> brokers = new HashSet<>();
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            reaches.add(new BrokerId(in.readUTF()));
+            brokers.add(new BrokerId(in.readUTF()));
         }
+        return brokers;
+    }
+
+    private static Heartbeat.Report readReport(DataInputStream in) throws IOException {
+        Set<BrokerId> reaches = readBrokers(in);
         int syncMillis = in.readInt();
         boolean isStopping = in.readBoolean();
         Map<BrokerId, Heartbeat.Complaint> complaints = new HashMap<>();
@@ -89,6 +99,8 @@ public final class HeartbeatCodec {
                 }
             }
         }
-        return new Heartbeat.Report(reaches, syncMillis, isStopping, complaints);
+        // An earlier version's report ends here, and the padding of its probes reads as an empty set.
+        Set<BrokerId> thawed = in.available() > 0 ? readBrokers(in) : Set.of();
+        return new Heartbeat.Report(reaches, syncMillis, isStopping, complaints, thawed);
     }
 }

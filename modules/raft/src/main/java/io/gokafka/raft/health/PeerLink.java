@@ -2,7 +2,6 @@ package io.gokafka.raft.health;
 
 import io.gokafka.api.BrokerId;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -18,8 +17,9 @@ final class PeerLink {
     private boolean hearsPeer;
     private boolean isHeard;
     private Duration silence = Duration.ZERO;
+    private Duration sinceThaw = BrokenLinks.TO_CONNECT;
     private Duration downFor = Duration.ZERO;
-    private Heartbeat.Report report = new Heartbeat.Report(Set.of(), 0, false, Map.of());
+    private Heartbeat.Report report = Heartbeat.Report.reaching(Set.of());
 
     PeerLink(BrokerId broker) {
         this.broker = broker;
@@ -29,7 +29,7 @@ final class PeerLink {
         return broker;
     }
 
-    /** Any packet is a sign of life, because a heartbeat may wait behind many records. */
+    /** Any byte is a sign of life, because a heartbeat may wait behind many records. */
     void heard() {
         packets.incrementAndGet();
     }
@@ -50,8 +50,9 @@ final class PeerLink {
     }
 
     /** Time passes only in ticks, so a broker that was frozen itself does not blame its peers. */
-    void tick(Duration tick) {
+    void tick(Duration tick, Duration freeze) {
         long now = packets.get();
+        sinceThaw = now != packetsAtTick && silence.compareTo(freeze) >= 0 ? Duration.ZERO : sinceThaw.plus(tick);
         silence = now == packetsAtTick ? silence.plus(tick) : Duration.ZERO;
         packetsAtTick = now;
         downFor = isUp() ? Duration.ZERO : downFor.plus(tick);
@@ -65,6 +66,11 @@ final class PeerLink {
 
     boolean isUp() {
         return hearsPeer && isHeard;
+    }
+
+    /** Whether the peer came back from a freeze so recently that it may still be reconnecting to other brokers. */
+    boolean hasThawed() {
+        return sinceThaw.compareTo(BrokenLinks.TO_CONNECT) < 0;
     }
 
     boolean hearsPeer() {

@@ -1,6 +1,7 @@
 package io.gokafka.raft.health;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.ClusterHealth.Suspicion;
 import io.gokafka.raft.health.FaultHistory.Incident;
@@ -61,6 +62,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
     private final Duration tick;
     private final Timers timers;
     private final HandBackTurns handBackTurns = new HandBackTurns();
+    private final ElectionLog elections;
     private final Port<P> port;
     private final DiskWaits disk = new DiskWaits();
     private final HealthTracker tracker = new HealthTracker();
@@ -92,9 +94,10 @@ public final class PeerMonitor<P> implements BrokerHealth {
         this.verifyTimeout = verifyTimeout;
         this.timers = timers;
         this.port = port;
+        elections = new ElectionLog(timers);
         freeze = failureTimeout.multipliedBy(3).dividedBy(5);
         tick = Collections.min(List.of(LONGEST_TICK, failureTimeout.dividedBy(10)));
-        report = new Report(Set.of(self), 0, false, Map.of());
+        report = Report.reaching(Set.of(self));
         tracker.members(Set.of(self));
     }
 
@@ -143,7 +146,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
         return Collections.unmodifiableSet(links.keySet());
     }
 
-    /** A packet of a process has arrived. Takes no lock. */
+    /** Bytes from a process have arrived. Takes no lock. */
     public void heard(P process) {
         PeerLink link = links.get(process);
         if (link != null) {
@@ -218,7 +221,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
             return;
         }
         timers.after(tick, this::tick);
-        links.values().forEach(link -> link.tick(tick));
+        links.values().forEach(link -> link.tick(tick, freeze));
         links.forEach(this::checkSilence);
         tracker.tick(tick, reports(), timers.nanos());
         if (assess()) {
@@ -265,24 +268,27 @@ public final class PeerMonitor<P> implements BrokerHealth {
     /** Renews the report and the health. Peers get a changed report at once. Returns whether the health has changed. */
     private boolean assess() {
         Set<BrokerId> reaches = new HashSet<>(Set.of(self));
+        Set<BrokerId> thawed = new HashSet<>();
         view.forEach((broker, process) -> {
-            if (links.containsKey(process)) {
+            PeerLink link = links.get(process);
+            if (link != null) {
                 reaches.add(broker);
+            }
+            if (link != null && link.hasThawed()) {
+                thawed.add(broker);
             }
         });
         Map<BrokerId, Heartbeat.Complaint> complaints = new TreeMap<>(tracker.complaints(timers.nanos()));
         if (rebuildsIndex) {
             complaints.put(self, SuspectRules.OWN_INDEX_REBUILD);
         }
-        Report now = new Report(reaches, disk.lastingMillis(), isStopping, complaints);
+        Report now = new Report(reaches, disk.lastingMillis(), isStopping, complaints, thawed);
         if (!now.equals(report)) {
             report = now;
             links.forEach(this::send);
         }
         Map<BrokerId, Report> reports = reports();
-        Set<BrokerId> leaving = new HashSet<>(reports.keySet());
-        leaving.removeIf(broker -> !Objects.requireNonNull(reports.get(broker)).isStopping());
-        stopping = leaving;
+        stopping = tracker.stopping(reports, view.keySet(), self);
         ClusterHealth before = health;
         health = tracker.health(reports, !reaches.containsAll(view.keySet()));
         return !health.equals(before);
@@ -312,6 +318,11 @@ public final class PeerMonitor<P> implements BrokerHealth {
         return health;
     }
 
+    /** See {@link io.gokafka.api.consensus.Consensus#stopping}. */
+    public Set<BrokerId> stopping() {
+        return stopping;
+    }
+
     /** See {@link io.gokafka.api.consensus.Consensus#reportDiskWait}. */
     public void reportDiskWait(Duration wait) {
         disk.add(wait, timers.nanos());
@@ -332,6 +343,11 @@ public final class PeerMonitor<P> implements BrokerHealth {
     public boolean mayHandBackTo(BrokerId preferred) {
         Heartbeat.Complaint complaint = report.complaints().get(preferred);
         return (complaint == null || complaint.reason() != Suspicion.FAILED_HANDOVERS) && !stopping.contains(preferred);
+    }
+
+    @Override
+    public void electionFailed(LogId group, String reason) {
+        elections.failed(group, reason);
     }
 
     @Override

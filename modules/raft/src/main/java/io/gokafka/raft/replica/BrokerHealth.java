@@ -1,11 +1,12 @@
 package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.LogId;
 import io.gokafka.api.consensus.ConsensusException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** What the groups of a broker share about handovers of leadership. Safe for use by several threads; no method waits for IO. */
+/** What the groups of a broker share about elections and handovers. Safe for use by several threads; no method waits for IO. */
 public interface BrokerHealth {
     /** For a broker that watches neither its disk nor its peers. */
     BrokerHealth UNWATCHED = new BrokerHealth() {};
@@ -24,6 +25,9 @@ public interface BrokerHealth {
     default Duration handBackTurn() {
         return Duration.ZERO;
     }
+
+    /** Notes why a group has been without a leader for several seconds. The group repeats this while the state lasts. */
+    default void electionFailed(LogId group, String reason) {}
 
     /** Counts the outcome of a transfer to a preferred leader. */
     default void handedBack(BrokerId preferred, boolean succeeded) {}

@@ -262,6 +262,7 @@ final class Elections {
         Optional<Kind> next = VoteRules.afterProbe(voters, probe.answers());
         if (leader.isPresent()) {
             round = null;
+            search.roundFailed(probe);
             roles.electionFailed(); // a former leader may never hear from its successor
             search.askLeader(leader.get());
             retryAfterRefusal();
@@ -368,6 +369,7 @@ final class Elections {
     }
 
     private void giveUp() {
+        Optional.ofNullable(round).ifPresent(search::roundFailed);
         round = null;
         roles.electionFailed();
         retryLater();

@@ -2,15 +2,21 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.rules.ElectionObstacle;
+import io.gokafka.raft.rules.VoteRules;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 
-/** Asks other brokers whether the group has a leader already. For the group's thread. */
+/** Asks other brokers whether the group has a leader already, and reports a search that takes long. For the group's thread. */
 final class LeaderSearch {
     private static final Duration ASK_AROUND = Duration.ofSeconds(5);
 
     private final GroupContext context;
     private final RoleChanges roles;
     private final Alarm nextAskAround;
+    /** The responses in the last round that this replica organised in vain. */
+    private Map<BrokerId, VoteRules.Answer> lastRound = Map.of();
 
     LeaderSearch(GroupContext context, RoleChanges roles) {
         this.context = context;
@@ -40,7 +46,33 @@ final class LeaderSearch {
         if (!roles.leads() && roles.liveLeader().isEmpty()) {
             context.transport().reachable().forEach(this::askLeader);
             askAroundLater();
+            if (context.isVoter()) {
+                context.options()
+                        .health()
+                        .electionFailed(
+                                context.options().spec().id(),
+                                ElectionObstacle.explain(context.logState().voters(), this::obstacleOf));
+            }
         }
+    }
+
+    void roundFailed(ElectionRound round) {
+        lastRound = round.answers();
+    }
+
+    private Optional<ElectionObstacle> obstacleOf(BrokerId voter) {
+        VoteRules.Answer answer = lastRound.get(voter);
+        if (!context.peers().reachableVoters().contains(voter)) {
+            return Optional.of(ElectionObstacle.UNREACHABLE);
+        }
+        if (answer == null) {
+            return Optional.of(ElectionObstacle.SILENT).filter(_ -> !lastRound.isEmpty());
+        }
+        return switch (answer.verdict()) {
+            case LED -> Optional.of(ElectionObstacle.LED);
+            case BLANK -> Optional.of(ElectionObstacle.BLANK);
+            case GRANTED, STALE -> Optional.empty();
+        };
     }
 
     void askEveryone() {
@@ -49,5 +81,6 @@ final class LeaderSearch {
 
     void cancel() {
         nextAskAround.cancel();
+        lastRound = Map.of();
     }
 }

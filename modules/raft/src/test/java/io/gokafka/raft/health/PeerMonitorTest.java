@@ -123,8 +123,26 @@ class PeerMonitorTest {
         assertFalse(cluster.get(A).monitor.mayHandBackTo(C));
         assertTrue(cluster.get(A).monitor.mayHandBackTo(B));
         cluster.get(C).monitor.stop();
+        cluster.pass(20);
+        assertEquals(Set.of(C), cluster.get(A).monitor.stopping());
         cluster.restart(C);
+        assertEquals(Set.of(), cluster.get(A).monitor.stopping());
         assertTrue(cluster.get(A).monitor.mayHandBackTo(C));
+    }
+
+    @Test
+    void brokerThatReconnectsSlowlyAfterAFreezeHasNoBrokenLink() {
+        cluster.cut(A, C); // the freeze just outlasts A's timeout, and the starved broker needs seconds to reconnect
+        cluster.freeze(1_500, C);
+        for (int i = 0; i < 30; i++) {
+            cluster.passMillis(100);
+            for (BrokerId broker : List.of(A, B, C)) {
+                assertEquals(List.of(), cluster.get(broker).monitor.health().brokenLinks(), broker.value());
+            }
+        }
+        cluster.pass(4);
+        assertEquals(
+                List.of(new BrokenLink(A, C)), cluster.get(B).monitor.health().brokenLinks());
     }
 
     @Test

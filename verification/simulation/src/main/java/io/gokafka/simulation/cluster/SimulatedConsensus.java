@@ -202,6 +202,16 @@ final class SimulatedConsensus implements Consensus, Timers {
     }
 
     @Override
+    public Set<BrokerId> stopping() {
+        return monitor().stopping();
+    }
+
+    @Override
+    public Optional<Duration> rebalanceDelay() {
+        return Optional.of(settings.rebalanceDelay()).filter(_ -> settings.rebalanceLeaders());
+    }
+
+    @Override
     public void reportDiskWait(Duration wait) {
         monitor().reportDiskWait(wait);
     }

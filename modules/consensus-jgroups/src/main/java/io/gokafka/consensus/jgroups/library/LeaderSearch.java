@@ -1,6 +1,7 @@
 package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.raft.rules.ElectionObstacle;
 import io.gokafka.raft.rules.Quorum;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -24,6 +26,9 @@ final class LeaderSearch {
     /** A new group waits so long for all of its voters, so that the preferred one leads. */
     private static final long NEW_GROUP_WAIT = Duration.ofSeconds(2).toNanos();
 
+    /** A search that lasts so long is logged with its reason. */
+    private static final long REPORT_AFTER = Duration.ofSeconds(5).toNanos();
+
     private static final int MAX_BACKOFF = 5;
     private static final int MOST_DOUBLINGS = 4;
 
@@ -33,6 +38,7 @@ final class LeaderSearch {
     private int attempts;
     private int votesWithoutLeader;
     private long askedAt;
+    private OptionalLong searchingSince = OptionalLong.empty();
     private long askAgainAt;
     private long quietUntil;
     private long abstainsUntil;
@@ -145,6 +151,7 @@ final class LeaderSearch {
         long now = group.now();
         if (group.leader().isPresent()) {
             votesWithoutLeader = 0;
+            searchingSince = OptionalLong.empty();
             quietUntil = now;
             askSoon();
         } else if (!group.election().isOrganising() && now - quietUntil >= 0) {
@@ -156,7 +163,33 @@ final class LeaderSearch {
         }
     }
 
+    private void reportIfStuck(long now) {
+        searchingSince = OptionalLong.of(searchingSince.orElse(now));
+        if (attempts > 0
+                && now - searchingSince.getAsLong() >= REPORT_AFTER
+                && group.voters().contains(group.self())) {
+            group.options()
+                    .health()
+                    .electionFailed(group.spec().id(), ElectionObstacle.explain(group.voters(), this::obstacleOf));
+        }
+    }
+
+    private Optional<ElectionObstacle> obstacleOf(BrokerId voter) {
+        Note.Standing standing = voter.equals(group.self()) ? group.standing(false) : standings.get(voter);
+        if (standing == null) {
+            return Optional.of(
+                    group.network().reachable().contains(voter)
+                            ? ElectionObstacle.SILENT
+                            : ElectionObstacle.UNREACHABLE);
+        }
+        if (standing.leader().filter(leader -> !leader.equals(voter)).isPresent()) {
+            return Optional.of(ElectionObstacle.LED);
+        }
+        return Optional.of(ElectionObstacle.BLANK).filter(_ -> standing.blank() && !standing.mayBegin());
+    }
+
     private void ask(long now) {
+        reportIfStuck(now);
         standings.clear();
         attempts++;
         askedAt = now;

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -149,6 +150,16 @@ public abstract class ChannelConsensus implements Consensus {
     @Override
     public void announceStop() {
         channel.monitor().announceStop();
+    }
+
+    @Override
+    public Set<BrokerId> stopping() {
+        return channel.monitor().stopping();
+    }
+
+    @Override
+    public Optional<Duration> rebalanceDelay() {
+        return Optional.of(settings.rebalanceDelay()).filter(_ -> settings.rebalanceLeaders());
     }
 
     @Override

@@ -35,6 +35,7 @@ final class OutgoingTlsSocket extends TlsSocket {
     private final Security security;
     private final Tls tls;
     private final PeerHandshakes handshakes;
+    private final SignsOfLife signs;
     private final CompletableFuture<InputStream> decrypted = new CompletableFuture<>();
 
     /** Completes when the kept bytes have been sent. */
@@ -45,7 +46,8 @@ final class OutgoingTlsSocket extends TlsSocket {
     /** Null after the handshake. Guarded by {@link #keeping}. */
     private @Nullable ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
-    OutgoingTlsSocket(Security security, Tls tls, PeerHandshakes handshakes) {
+    OutgoingTlsSocket(Security security, Tls tls, PeerHandshakes handshakes, SignsOfLife signs) {
+        this.signs = signs;
         this.security = security;
         this.tls = tls;
         this.handshakes = handshakes;
@@ -55,7 +57,7 @@ final class OutgoingTlsSocket extends TlsSocket {
     public void connect(SocketAddress peer, int timeoutMillis) throws IOException {
         super.connect(peer, timeoutMillis);
         handshakes.add(peer, decrypted);
-        Thread.ofVirtual().name("peer-handshake").start(() -> {
+        PeerSockets.HANDSHAKE_THREADS.execute(() -> {
             try {
                 shakeHands();
                 sendKept();
@@ -76,7 +78,7 @@ final class OutgoingTlsSocket extends TlsSocket {
             throw e;
         }
         setSoTimeout(0);
-        decrypted.complete(super.getInputStream());
+        decrypted.complete(signs.watch(super.getInputStream()));
     }
 
     private void sendKept() throws IOException {

@@ -11,7 +11,7 @@ interface PeerEvents {
     /** Discovery has found a process. */
     default void met(Address process) {}
 
-    /** A packet of a process has arrived. */
+    /** Bytes from a process have arrived. */
     default void heard(Address process) {}
 
     /** The last connection to a process has ended. */

@@ -11,6 +11,7 @@ import io.gokafka.api.security.Session;
 import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.api.tls.TlsSocket;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -58,15 +59,17 @@ final class PeerListener extends TlsSocket.Server {
 
     private final Security security;
     private final PortGuard guard;
+    private final SignsOfLife signs;
     private final BlockingQueue<TlsSocket> admitted = new LinkedBlockingQueue<>(MOST_ENTERING);
     private volatile CompletableFuture<?> acceptingEnded = CompletableFuture.completedFuture(true);
     private volatile boolean hadConnection;
 
     PeerListener(Security security) throws IOException {
-        this(security, System::nanoTime);
+        this(security, System::nanoTime, new SignsOfLife());
     }
 
-    PeerListener(Security security, LongSupplier nanos) throws IOException {
+    PeerListener(Security security, LongSupplier nanos, SignsOfLife signs) throws IOException {
+        this.signs = signs;
         this.security = security;
         int strangers = FileDescriptors.share(MOST_ENTERING, 16, 8);
         PortLimits limits = new PortLimits("raft-addr", 1, strangers, LOGIN_TIME, CryptoThreads.BROKER_HANDSHAKES);
@@ -92,12 +95,18 @@ final class PeerListener extends TlsSocket.Server {
     private void acceptAll() {
         while (!isClosed()) {
             try {
-                TlsSocket socket = super.accept();
+                TlsSocket socket = new TlsSocket() {
+                    @Override
+                    public InputStream getInputStream() throws IOException {
+                        return signs.watch(super.getInputStream());
+                    }
+                };
+                implAccept(socket);
                 hadConnection = true;
                 Admission admission = guard.admitStranger(
                                 (InetSocketAddress) socket.getRemoteSocketAddress(), () -> Util.close(socket))
                         .orElseThrow();
-                Thread.ofVirtual().name("peer-handshake").start(() -> admit(socket, admission));
+                PeerSockets.HANDSHAKE_THREADS.execute(() -> admit(socket, admission));
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "no peer is accepted for the moment: {0}", e.getMessage());
                 LockSupport.parkNanos(isClosed() ? 0 : PAUSE.toNanos());

@@ -2,8 +2,10 @@ package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.security.Security;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.Executor;
 import org.jgroups.util.DefaultSocketFactory;
 
 /**
@@ -15,8 +17,12 @@ final class PeerSockets extends DefaultSocketFactory {
     /** A broker that has just started needs a second or two on a busy machine. */
     static final int HANDSHAKE_MILLIS = 5000;
 
+    /** Platform threads, so that a link comes back at once while the broker's virtual threads are all busy. */
+    static final Executor HANDSHAKE_THREADS = PooledThreads.of("peer-handshake", 16);
+
     private final Security security;
     private final PeerHandshakes handshakes = new PeerHandshakes();
+    private final SignsOfLife signs = new SignsOfLife();
 
     PeerSockets(Security security) {
         this.security = security;
@@ -24,18 +30,28 @@ final class PeerSockets extends DefaultSocketFactory {
 
     @Override
     public ServerSocket createServerSocket(String service) throws IOException {
-        return new PeerListener(security);
+        return new PeerListener(security, System::nanoTime, signs);
     }
 
     @Override
     public Socket createSocket(String service) throws IOException {
-        return connectsByTls()
-                ? new OutgoingTlsSocket(security, security.tls().orElseThrow(), handshakes)
-                : super.createSocket(service);
+        if (connectsByTls()) {
+            return new OutgoingTlsSocket(security, security.tls().orElseThrow(), handshakes, signs);
+        }
+        return new Socket() {
+            @Override
+            public InputStream getInputStream() throws IOException {
+                return signs.watch(super.getInputStream());
+            }
+        };
     }
 
     boolean connectsByTls() {
         return security.tls().isPresent() && security.mode().connectsByTls();
+    }
+
+    SignsOfLife signs() {
+        return signs;
     }
 
     PeerHandshakes handshakes() {

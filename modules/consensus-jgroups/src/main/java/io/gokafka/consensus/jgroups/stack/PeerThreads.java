@@ -3,13 +3,14 @@ package io.gokafka.consensus.jgroups.stack;
 import org.jgroups.util.LazyThreadFactory;
 
 /**
- * JGroups' threads: virtual ones, but for the timer and the readers of the peers' sockets. Those few threads mostly wait for the kernel. The kernel wakes a
+ * JGroups' threads: virtual ones, but for the timer, the acceptor and the readers of the peers' sockets. Those few threads mostly wait for the kernel. The kernel wakes a
  * platform thread itself, while a virtual thread needs two further threads to wake it.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
 final class PeerThreads extends LazyThreadFactory {
     private static final String RECEIVER = "Connection.Receiver"; // as TcpConnection names it
+    private static final String ACCEPTOR = "TcpServer.Acceptor"; // as TcpServer names it
     private static final String TIMER = "Timer runner"; // as TimeScheduler3 names it
 
     PeerThreads() {
@@ -19,7 +20,7 @@ final class PeerThreads extends LazyThreadFactory {
 
     @Override
     public Thread newThread(Runnable task, String name) {
-        return name.startsWith(RECEIVER) || name.startsWith(TIMER)
+        return name.startsWith(RECEIVER) || name.startsWith(ACCEPTOR) || name.startsWith(TIMER)
                 ? Thread.ofPlatform().daemon().name(name).unstarted(task)
                 : super.newThread(task, name);
     }

@@ -45,6 +45,11 @@ final class QuietTcp extends TCP {
     QuietTcp(int maxBundle, PeerSockets sockets) {
         this.sockets = sockets;
         setSocketFactory(sockets);
+        sockets.signs().onSign(sender -> {
+            if (!isIsolated) {
+                events.heard(sender);
+            }
+        });
         this.maxBundle = maxBundle;
         setId(ID_OF_TCP);
         setThreadFactory(new PeerThreads());
@@ -103,7 +108,7 @@ final class QuietTcp extends TCP {
         if (sockets.connectsByTls()
                 && !broken.isClosedGracefully()
                 && processesAt(peer).stream().anyMatch(members::contains)) {
-            Thread.ofVirtual().name("peer-reconnect").start(() -> {
+            PeerSockets.HANDSHAKE_THREADS.execute(() -> {
                 reconnect(peer);
 
                 doubt(broken);
@@ -240,7 +245,7 @@ final class QuietTcp extends TCP {
 
     private void heard(@Nullable Address sender) {
         if (sender != null) {
-            events.heard(sender);
+            sockets.signs().message(sender);
         }
     }
 

@@ -167,8 +167,8 @@ class SecuredPeersTest {
     @Test
     void strangerThatSendsSlowlyIsClosedAtItsDeadline() throws Exception {
         AtomicLong nanos = new AtomicLong();
-        try (PeerListener listener =
-                        new PeerListener(security(), () -> nanos.addAndGet(PeerListener.LOGIN_TIME.toNanos()));
+        try (PeerListener listener = new PeerListener(
+                        security(), () -> nanos.addAndGet(PeerListener.LOGIN_TIME.toNanos()), new SignsOfLife());
                 Socket stranger = new Socket()) {
             listener.bind(first.toSocketAddress(), 1);
             stranger.connect(first.toSocketAddress());

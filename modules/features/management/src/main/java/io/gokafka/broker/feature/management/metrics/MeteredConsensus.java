@@ -82,6 +82,16 @@ record MeteredConsensus(Consensus consensus, Histogram syncs) implements Consens
     }
 
     @Override
+    public Set<BrokerId> stopping() {
+        return consensus.stopping();
+    }
+
+    @Override
+    public Optional<Duration> rebalanceDelay() {
+        return consensus.rebalanceDelay();
+    }
+
+    @Override
     public void reportDiskWait(Duration wait) {
         consensus.reportDiskWait(wait);
     }

@@ -1,0 +1,32 @@
+package io.gokafka.raft.rules;
+
+import io.gokafka.api.BrokerId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Why a voter does not help to elect a leader, in words for the log. */
+public enum ElectionObstacle {
+    UNREACHABLE("unreachable"),
+    SILENT("not responding for this group (still opening it, overloaded, or with a stopped replica)"),
+    BLANK("unable to vote until it has caught up from a leader (new or lost disk)"),
+    LED("following a leader that this broker does not hear from");
+
+    private final String text;
+
+    ElectionObstacle(String text) {
+        this.text = text;
+    }
+
+    /** Explains a failed election. Groups with the same voters and obstacles get the same text. */
+    public static String explain(List<BrokerId> voters, Function<BrokerId, Optional<ElectionObstacle>> obstacleOf) {
+        String obstacles = voters.stream()
+                .sorted()
+                .flatMap(voter -> obstacleOf.apply(voter).map(obstacle -> voter + " is " + obstacle.text).stream())
+                .collect(Collectors.joining("; "));
+        return obstacles.isEmpty()
+                ? "all voters respond, but their votes do not arrive in time. Check their disks and CPU load"
+                : "of " + voters.size() + " voters, " + obstacles;
+    }
+}
