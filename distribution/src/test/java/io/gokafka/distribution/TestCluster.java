@@ -158,10 +158,6 @@ public final class TestCluster implements AutoCloseable {
      * {@link #launch} or {@link Image#run} to test the launcher, the image's modules, the working directory, or an offline command.
      */
     public Image.Result attempt(String... args) {
-        List<BrokerNode> running = nodes.stream().filter(BrokerNode::isRunning).toList();
-        if (running.size() > 1) {
-            MetadataBarrier.await(running, clientConfig(), timing.catchUp);
-        }
         return InProcessCommand.run(environment(), args);
     }
 

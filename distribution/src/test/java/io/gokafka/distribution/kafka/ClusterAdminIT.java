@@ -185,7 +185,6 @@ class ClusterAdminIT {
         String topic = Kafka.name("placed");
         Kafka.get(admin.createTopics(List.of(new NewTopic(topic, Map.of(0, brokers))))
                 .all());
-        Kafka.awaitLeaders(admin, topic, 1);
         return topic;
     }
 

@@ -82,12 +82,7 @@ final class DailyWorkIT {
         assertEquals(3, Reading.all(kafka, topic, 0).size());
 
         run("topics", "alter", topic, "--config", "deletion.protection=false");
-        Await.until(
-                "all brokers have the setting",
-                Kafka.PATIENCE,
-                () -> InProcessCommand.run(environment, "topics", "delete", free, topic)
-                                .exit()
-                        == 0);
+        run("topics", "delete", free, topic);
     }
 
     @Test

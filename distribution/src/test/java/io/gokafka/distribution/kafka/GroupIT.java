@@ -209,7 +209,6 @@ class GroupIT {
 
     private static void create(Admin admin, String topic) {
         Kafka.get(admin.createTopics(List.of(new NewTopic(topic, 1, (short) 3))).all());
-        Kafka.awaitLeaders(admin, topic, 1);
     }
 
     private void fill(String topic) {

@@ -2,7 +2,6 @@ package io.gokafka.distribution.kafka;
 
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.tck.consensus.Await;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,9 +23,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -46,20 +42,12 @@ final class Kafka {
     private final Map<String, Object> common;
     private final Optional<TestCluster> cluster;
 
-    /** The addresses of the brokers that must know a new topic before a test gets the topic. */
-    private final List<String> awaited;
-
     Kafka(String bootstrap, Optional<TestCluster> cluster) {
         this(bootstrap, cluster, Map.of());
     }
 
     /** With settings that all its clients have. */
     Kafka(String bootstrap, Optional<TestCluster> cluster, Map<String, Object> common) {
-        this(bootstrap, cluster, common, List.of());
-    }
-
-    private Kafka(String bootstrap, Optional<TestCluster> cluster, Map<String, Object> common, List<String> awaited) {
-        this.awaited = awaited;
         this.common = common;
         this.bootstrap = bootstrap;
         this.cluster = cluster;
@@ -67,12 +55,6 @@ final class Kafka {
 
     static Kafka of(TestCluster cluster) {
         return new Kafka(KafkaCluster.bootstrap(cluster), Optional.of(cluster));
-    }
-
-    /** For brokers that never stop, and need no login. Each broker knows a topic when {@link #topic(int)} returns. */
-    static Kafka ofSteady(TestCluster cluster) {
-        String bootstrap = KafkaCluster.bootstrap(cluster);
-        return new Kafka(bootstrap, Optional.of(cluster), Map.of(), List.of(bootstrap.split(",", -1)));
     }
 
     String bootstrap() {
@@ -101,30 +83,14 @@ final class Kafka {
         try (Admin admin = admin()) {
             get(admin.createTopics(List.of(new NewTopic(name, partitions, (short) 3).configs(configs)))
                     .all());
-            awaitLeaders(admin, name, partitions);
-        }
-        for (String broker : awaited) {
-            Await.until(broker + " knows the leaders of " + name, PATIENCE, () -> countLed(broker, name) == partitions);
+            if (cluster.isEmpty()) {
+                awaitLeaders(admin, name, partitions);
+            }
         }
         return name;
     }
 
-    /** For how many partitions one broker names a leader. The admin client cannot choose the broker. */
-    private static long countLed(String broker, String topic) throws IOException {
-        short version = 9;
-        MetadataRequestData request = new MetadataRequestData()
-                .setAllowAutoTopicCreation(false)
-                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(topic)));
-        try (RawConnection connection = new RawConnection(broker)) {
-            var answer = new MetadataResponseData(connection.call(ApiKeys.METADATA, version, request), version);
-            return answer.topics().stream()
-                    .flatMap(each -> each.partitions().stream())
-                    .filter(partition -> partition.leaderId() >= 0)
-                    .count();
-        }
-    }
-
-    /** Waits until each partition of a topic has a leader. */
+    /** Waits until each partition of a topic has a leader. Apache Kafka needs this after a creation, and gokafka does not. */
     static void awaitLeaders(Admin admin, String topic, int partitions) {
         Await.until(topic + " has leaders", PATIENCE, () -> {
             TopicDescription described = describe(admin, topic);

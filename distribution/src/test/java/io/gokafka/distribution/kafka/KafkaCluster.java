@@ -35,7 +35,7 @@ final class KafkaCluster implements ParameterResolver {
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         String outside = System.getProperty("gokafka.it.bootstrap", "");
         return outside.isEmpty()
-                ? Kafka.ofSteady(SharedCluster.of(context, Timing.RELAXED).brokers())
+                ? Kafka.of(SharedCluster.of(context, Timing.RELAXED).brokers())
                 : new Kafka(outside, Optional.empty());
     }
 

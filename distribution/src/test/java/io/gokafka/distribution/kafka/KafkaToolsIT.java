@@ -65,9 +65,6 @@ class KafkaToolsIT {
                 "retention.ms=123456");
         assertTrue(created.contains("Created topic " + topic + "."), created);
         assertTrue(run(TOPICS, "--list").lines().toList().contains(topic));
-        try (var admin = kafka.admin()) {
-            Kafka.awaitLeaders(admin, topic, 2);
-        }
         String described = run(TOPICS, "--describe", "--topic", topic);
         assertTrue(described.contains("PartitionCount: 2\tReplicationFactor: 3"), described);
         assertTrue(described.contains("retention.ms=123456"), described);

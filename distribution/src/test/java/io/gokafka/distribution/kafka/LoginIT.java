@@ -117,7 +117,6 @@ class LoginIT {
             assertEquals(3, grpc.brokers().list().size());
             admin.access().changePassword(changed, "another");
             assertTrue(other.isClosedByBroker());
-            cluster.awaitPassword(changed, "another"); // the client asks any broker
             assertEquals(
                     ErrorCode.UNAUTHENTICATED,
                     assertThrows(RequestException.class, () -> grpc.brokers().list())

@@ -225,7 +225,6 @@ class OffsetsIT {
                     "the offsets of the old topic are gone",
                     Kafka.PATIENCE,
                     () -> committed(admin, group).isEmpty());
-            Kafka.awaitLeaders(admin, topic, 1);
         }
         kafka.fill(topic, 0, 10);
         try (var consumer = kafka.consumer("group.id", group)) {

@@ -99,7 +99,6 @@ class RecreatedTopicIT {
         try (Admin admin = kafka.admin()) {
             get(admin.deleteTopics(List.of(topic)).all());
             get(admin.createTopics(List.of(new NewTopic(topic, 1, (short) 3))).all());
-            Kafka.awaitLeaders(admin, topic, 1);
         }
         kafka.fill(topic, 0, 15);
     }

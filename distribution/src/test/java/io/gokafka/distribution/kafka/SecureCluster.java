@@ -190,20 +190,7 @@ final class SecureCluster implements AutoCloseable {
                             .toList());
             client.access().createUser(user, PASSWORD);
         }
-        awaitPassword(user, PASSWORD);
         return user;
-    }
-
-    /** Waits until each broker takes the password of a user who has no right on the cluster. */
-    void awaitPassword(String user, String password) {
-        for (BrokerNode node : brokers.nodes()) {
-            Await.until(
-                    node.id() + " knows " + user,
-                    Kafka.PATIENCE,
-                    () -> https(node, "/cluster", trust().withPassword(user, password))
-                                    .statusCode()
-                            == 403);
-        }
     }
 
     String token(String user, Duration lifetime, String... groups) throws JOSEException {

@@ -73,7 +73,6 @@ class TopicAdminIT {
         assertEquals(3, Kafka.get(created.replicationFactor(topic)));
         assertEquals(
                 "100000", Kafka.get(created.config(topic)).get("retention.ms").value());
-        Kafka.awaitLeaders(admin, topic, 3);
 
         TopicDescription byName = Kafka.describe(admin, topic);
         TopicDescription byId = Kafka.get(admin.describeTopics(TopicCollection.ofTopicIds(List.of(id)))
@@ -109,7 +108,6 @@ class TopicAdminIT {
                         .allTopicIds());
 
         Kafka.get(admin.createTopics(List.of(new NewTopic(topic, 1, (short) 3))).all());
-        Kafka.awaitLeaders(admin, topic, 1);
         Uuid again = Kafka.describe(admin, topic).topicId();
         assertNotEquals(id, again);
         assertEquals(0, offset(topic, OffsetSpec.latest()).offset());
@@ -160,7 +158,6 @@ class TopicAdminIT {
                                 0, List.of(brokers.get(2), brokers.get(0)),
                                 1, List.of(brokers.get(1), brokers.get(2))))))
                 .all());
-        Kafka.awaitLeaders(admin, topic, 2);
         TopicDescription described = Kafka.describe(admin, topic);
         assertEquals(
                 Set.of(brokers.get(2), brokers.get(0)),
@@ -182,7 +179,6 @@ class TopicAdminIT {
         String topic = Kafka.name("topic");
         Kafka.get(admin.createTopics(List.of(new NewTopic(topic, Optional.empty(), Optional.empty())))
                 .all());
-        Kafka.awaitLeaders(admin, topic, 1);
         assertEquals(
                 3,
                 Kafka.describe(admin, topic).partitions().getFirst().replicas().size());
@@ -194,7 +190,6 @@ class TopicAdminIT {
         kafka.fill(topic, 1, 5);
         Kafka.get(admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(5)))
                 .all());
-        Kafka.awaitLeaders(admin, topic, 5);
         kafka.fill(topic, 4, 3);
         assertEquals(3, Reading.all(kafka, topic, 4).size());
         assertEquals(5, Reading.all(kafka, topic, 1).size());

@@ -148,15 +148,9 @@ class TopicConfigIT {
         try (var producer = kafka.byteProducer()) {
             Kafka.get(producer.send(new ProducerRecord<>(topic, 0, null, new byte[5000])));
             alter(topic, set("max.message.bytes", "3000"));
-            Await.until("the limit is in force", Kafka.PATIENCE, () -> {
-                var sent = producer.send(new ProducerRecord<>(topic, 0, null, new byte[5000]));
-                try {
-                    Kafka.get(sent);
-                    return false;
-                } catch (RecordTooLargeException expected) {
-                    return true;
-                }
-            });
+            assertThrows(
+                    RecordTooLargeException.class,
+                    () -> Kafka.get(producer.send(new ProducerRecord<>(topic, 0, null, new byte[5000]))));
             Kafka.get(producer.send(new ProducerRecord<>(topic, 0, null, new byte[1000])));
         }
     }

@@ -20,13 +20,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: safe for use by several threads. Each slot in use is a virtual thread.
  */
 public final class ChangePace {
-    /** For handovers, and again for the other changes. */
+    /** For each kind of handover, and again for the other changes. */
     static final int SLOTS = 4;
+
+    /** All prompt handovers begin within this time, however many are queued. */
+    private static final Duration PROMPT_WITHIN = Duration.ofSeconds(2);
 
     /** What a change does. */
     public enum Kind {
         /** Takes the leadership or the preference from a broker that must not lead. */
         HANDOVER,
+        /** A handover that cannot wait for a backup or for a long queue, as when the broker stops or its disk is full. */
+        PROMPT_HANDOVER,
         /** A step of a reassignment. */
         MOVE,
         /** A move of a group that lacks a voter. Goes before the other moves. */
@@ -40,6 +45,8 @@ public final class ChangePace {
         final Deque<Change> urgent = new ArrayDeque<>();
         final Deque<Change> others = new ArrayDeque<>();
         int threads;
+        /** The longest queue since the lane was idle. */
+        volatile int peak;
 
         Lane(Duration slotTimeout) {
             this.slotTimeout = slotTimeout;
@@ -49,6 +56,7 @@ public final class ChangePace {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Lane handovers;
+    private final Lane prompt;
     private final Lane moves;
     private int running;
     private boolean isClosed;
@@ -61,6 +69,7 @@ public final class ChangePace {
 
     ChangePace(Duration handoverTimeout, Duration moveTimeout) {
         handovers = new Lane(handoverTimeout);
+        prompt = new Lane(handoverTimeout);
         moves = new Lane(moveTimeout);
     }
 
@@ -71,9 +80,14 @@ public final class ChangePace {
      */
     public CompletableFuture<Void> submit(Kind kind, Supplier<CompletableFuture<Void>> start) {
         Change change = new Change(start, new CompletableFuture<>());
-        Lane lane = kind == Kind.HANDOVER ? handovers : moves;
+        Lane lane = switch (kind) {
+            case HANDOVER -> handovers;
+            case PROMPT_HANDOVER -> prompt;
+            case MOVE, REPAIR -> moves;
+        };
         update(() -> {
             (kind == Kind.REPAIR ? lane.urgent : lane.others).add(change);
+            lane.peak = Math.max(lane.threads == 0 ? 0 : lane.peak, lane.others.size());
             if (lane.threads < SLOTS) {
                 lane.threads++;
                 Thread.ofVirtual().name("change-pace").start(() -> work(lane));
@@ -82,7 +96,7 @@ public final class ChangePace {
         return change.done();
     }
 
-    /** Begins no change until {@link #resume}, or until the time is up. Returns when no change has a slot. */
+    /** Begins no change but prompt handovers until {@link #resume}, or until the time is up. Returns when no change has a slot. */
     public void pause(Duration atMost) throws InterruptedException {
         lock.lock();
         try {
@@ -107,7 +121,7 @@ public final class ChangePace {
     private void work(Lane lane) {
         try {
             for (Change change = take(lane); change != null; change = take(lane)) {
-                run(change, lane.slotTimeout);
+                run(change, slotTimeout(lane));
                 update(() -> running--);
             }
         } catch (InterruptedException _) {
@@ -115,10 +129,15 @@ public final class ChangePace {
         }
     }
 
+    private Duration slotTimeout(Lane lane) {
+        Duration share = PROMPT_WITHIN.multipliedBy(SLOTS).dividedBy(Math.max(1, lane.peak));
+        return lane.equals(prompt) && share.compareTo(lane.slotTimeout) < 0 ? share : lane.slotTimeout;
+    }
+
     private @Nullable Change take(Lane lane) throws InterruptedException {
         lock.lock();
         try {
-            while (isPaused() && !isClosed) {
+            while (isPaused() && !isClosed && !lane.equals(prompt)) {
                 var _ = changed.awaitNanos(pausedUntil - System.nanoTime());
             }
             Change next = isClosed ? null : (lane.urgent.isEmpty() ? lane.others : lane.urgent).poll();

@@ -1,9 +1,7 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusException;
-import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.BrokerReport.DiskState;
 import io.gokafka.api.request.DescribeLeaders;
 import io.gokafka.api.storage.StorageException;
@@ -14,18 +12,15 @@ import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.PartitionLeaders;
 import java.lang.System.Logger.Level;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Keeps leadership off full disks, and lets the followers on this broker's full disk free what their leaders delete or upload.
+ * Tells the replicas which disks are full, and lets the followers on this broker's full disk free what their leaders delete or upload.
  *
  * <p>Threading: one worker calls {@link #pass}.
  */
@@ -34,7 +29,6 @@ public final class FullDisks {
 
     private final BrokerId self;
     private final DiskStates disks;
-    private final Consensus consensus;
     private final Supplier<List<Replica>> replicas;
     private final HostedPartitions hosted;
     private final PartitionLeaders leaders;
@@ -45,14 +39,12 @@ public final class FullDisks {
     public FullDisks(
             BrokerId self,
             DiskStates disks,
-            Consensus consensus,
             Supplier<List<Replica>> replicas,
             HostedPartitions hosted,
             PartitionLeaders leaders,
             FreeSpace space) {
         this.self = self;
         this.disks = disks;
-        this.consensus = consensus;
         this.replicas = replicas;
         this.hosted = hosted;
         this.leaders = leaders;
@@ -66,9 +58,8 @@ public final class FullDisks {
             return;
         }
         full = now;
-        replicas.get().forEach(replica -> replica.avoidLeaders(now));
+        replicas.get().forEach(replica -> replica.fullDisks(now));
         if (now.contains(self)) {
-            handOver();
             Map<PartitionKey, DescribeLeaders.Leader> answers =
                     leaders.ask(hosted.keys(), self, false).leaders();
             freeDeleted(answers);
@@ -99,30 +90,6 @@ public final class FullDisks {
         } catch (StorageException | IllegalStateException _) {
             return 0; // the log is closed or has failed, which its replica reports
         }
-    }
-
-    private void handOver() {
-        Set<BrokerId> withRoom = new HashSet<>(consensus.reachable());
-        withRoom.removeAll(full);
-        for (Replica replica : replicas.get()) {
-            replica.status()
-                    .filter(GroupStatus::isLeader)
-                    .flatMap(status -> successor(status, withRoom))
-                    .ifPresent(successor -> {
-                        var _ = replica.transferLeadership(successor);
-                    });
-        }
-    }
-
-    /** The voter with disk space that has the longest log. Empty unless a majority has space, because no leader could commit records then. Pure. */
-    static Optional<BrokerId> successor(GroupStatus status, Set<BrokerId> withRoom) {
-        List<BrokerId> able =
-                status.voters().stream().filter(withRoom::contains).toList();
-        return able.size() > status.voters().size() / 2
-                ? able.stream()
-                        .max(Comparator.comparingLong(
-                                voter -> status.matchIndex().getOrDefault(voter, 0L)))
-                : Optional.empty();
     }
 
     private void freeDeleted(Map<PartitionKey, DescribeLeaders.Leader> answers) {

@@ -34,6 +34,7 @@ public final class HostedPartitions implements LocalPartitions {
 
     private final ChangePace pace = new ChangePace();
     private volatile boolean lookedAt;
+    private volatile long placedIndex;
 
     /** Uses the system's monotonic clock. */
     public HostedPartitions() {
@@ -162,6 +163,15 @@ public final class HostedPartitions implements LocalPartitions {
     /** Notes that the host has checked current metadata. Each assigned partition is now open, or has an {@link Absence}. */
     void lookedAt() {
         lookedAt = true;
+    }
+
+    /** The index of the metadata whose placements and topic settings the host has acted on. */
+    public long placedIndex() {
+        return placedIndex;
+    }
+
+    void placed(long index) {
+        placedIndex = index;
     }
 
     void add(PartitionKey key, HostedPartition partition) {

@@ -1,119 +1,121 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.consensus.ClusterHealth;
-import io.gokafka.api.consensus.Consensus;
-import io.gokafka.api.consensus.GroupStatus;
+import io.gokafka.broker.hosting.LeaderFitness.Rank;
+import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.partition.HandoverGate;
+import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Replica;
-import io.gokafka.broker.thread.Worker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 
 /**
- * Keeps leadership off drained and suspect brokers: hands over what this broker should not lead, and hands nothing back to such a broker.
+ * Decides when this broker gives up leaderships by itself. An unfit broker hands over all of them. A fit broker that stands in for an absent one
+ * hands over its surplus, because the elections after a crash favour the longest log and can all go to one survivor.
  *
- * <p>Threading: one worker looks at the replicas. A drain's handovers begin on the threads of the {@link ChangePace}.
+ * <p>Threading: safe for use by several threads.
  */
-public final class LeaderEviction implements AutoCloseable {
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+public final class LeaderEviction {
+    /** How often {@link #pass} should run. */
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** Leadership that keeps returning to a stopping broker comes from a broker that is stopping too, and cannot say so. */
+    private static final int MAX_HANDOVERS_IN_A_STOP = 2;
 
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final HostedPartitions hosted;
-    private final Consensus consensus;
-    private final boolean avoidsSuspects;
-    private final Worker worker = Worker.of("leader-eviction", INTERVAL, this::pass);
+    private final LeaderTransfers transfers;
+    private final Optional<Duration> shareAfter;
+    private final LongSupplier nanos;
+    /** The groups whose handover is queued or running. */
+    private final Set<PartitionKey> pending = ConcurrentHashMap.newKeySet();
 
-    /** The replicas whose handover is queued or running. */
-    private final Set<Replica> pending = ConcurrentHashMap.newKeySet();
+    private final Map<PartitionKey, Integer> handoversInStop = new ConcurrentHashMap<>();
+    private List<BrokerId> absent = List.of();
+    private long absentSince;
 
-    private boolean wasAnyUnfit;
-
-    /** Starts the worker. */
+    /** @param shareAfter how long brokers must be absent before their partitions are shared out evenly; empty for never */
     public LeaderEviction(
             BrokerId self,
             ClusterMetadata metadata,
             HostedPartitions hosted,
-            Consensus consensus,
-            boolean avoidsSuspects) {
+            LeaderTransfers transfers,
+            Optional<Duration> shareAfter,
+            LongSupplier nanos) {
         this.self = self;
         this.metadata = metadata;
         this.hosted = hosted;
-        this.consensus = consensus;
-        this.avoidsSuspects = avoidsSuspects;
-        consensus.onReachableChange(_ -> worker.wake());
-        worker.begin();
+        this.transfers = transfers;
+        this.shareAfter = shareAfter;
+        this.nanos = nanos;
     }
 
-    /** Looks at no partition while all brokers are fit. A failed handover is tried again in the next pass. */
-    private void pass() {
-        var _ = evict(List.of(metadata.replica()), this::forMetadata);
-        if (wasAnyUnfit || !forPartitions().unfit().isEmpty()) {
-            wasAnyUnfit =
-                    evict(hosted.all().stream().map(HostedPartition::replica).toList(), this::forPartitions);
-        }
-    }
-
-    /** Returns whether any broker is unfit. */
-    private boolean evict(List<Replica> replicas, Supplier<LeaderFitness> fitness) {
-        LeaderFitness now = fitness.get();
-        Set<BrokerId> unfit = now.unfit();
-        for (Replica replica : replicas) {
-            replica.handNothingBackTo(unfit);
-            if (unfit.contains(self) && successor(replica, now).isPresent() && pending.add(replica)) {
-                // Clients wait for a suspect already, so only a drain keeps the pace, and waits for a backup.
-                CompletableFuture<Void> handover = now.drained().contains(self)
-                        ? hosted.pace()
-                                .submit(
-                                        ChangePace.Kind.HANDOVER,
-                                        () -> handOver(replica, fitness.get(), HandoverGate.LONGEST_WAIT))
-                        : handOver(replica, now, Duration.ZERO);
-                var _ = handover.whenComplete((_, _) -> pending.remove(replica));
+    /** Starts the handovers that are due, including those that have failed. Returns whether any is under way. Cheap while all brokers are well. */
+    public synchronized boolean pass() {
+        metadata.replica().handBackIf(voter -> transfers.mayHandBack(LeaderTransfers.METADATA, voter));
+        Rank rank = transfers.fitness(false).rank(self);
+        boolean isBusy = transfers.fitness(true).rank(self) != Rank.WELL
+                && start(LeaderTransfers.METADATA, metadata.replica(), transfers::evict, rank);
+        if (isSharingDue() || rank != Rank.WELL) {
+            for (PartitionKey key : hosted.keys()) {
+                HostedPartition partition = hosted.find(key).orElse(null);
+                isBusy |= partition != null
+                        && start(
+                                key,
+                                partition.replica(),
+                                rank == Rank.WELL ? transfers::share : transfers::evict,
+                                rank);
             }
         }
-        return !unfit.isEmpty();
+        return isBusy;
     }
 
-    /** The reason may have ended while the handover was queued. */
-    private CompletableFuture<Void> handOver(Replica replica, LeaderFitness fitness, Duration wait) {
-        return successor(replica, fitness)
-                .map(successor -> replica.handOver(successor, wait))
-                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    private boolean start(
+            PartitionKey key,
+            Replica replica,
+            BiFunction<PartitionKey, Replica, Optional<CompletableFuture<Void>>> how,
+            Rank rank) {
+        if (pending.contains(key)
+                || !replica.isLeader()
+                || handoversInStop.getOrDefault(key, 0) >= MAX_HANDOVERS_IN_A_STOP) {
+            return pending.contains(key);
+        }
+        Optional<CompletableFuture<Void>> handover = how.apply(key, replica);
+        handover.ifPresent(begun -> {
+            pending.add(key);
+            var _ = begun.whenComplete((_, fault) -> {
+                if (fault == null && rank == Rank.STOPPING) {
+                    handoversInStop.merge(key, 1, Integer::sum);
+                }
+                pending.remove(key);
+            });
+        });
+        return handover.isPresent();
     }
 
-    private Optional<BrokerId> successor(Replica replica, LeaderFitness fitness) {
-        return replica.status()
-                .filter(GroupStatus::isLeader)
-                .flatMap(status -> fitness.successor(
-                        status, self, voter -> consensus.reachable().contains(voter) && replica.hasFreeSpace(voter)));
-    }
-
-    private LeaderFitness forMetadata() {
-        return LeaderFitness.ofMetadata(drained(), health());
-    }
-
-    private LeaderFitness forPartitions() {
-        return LeaderFitness.ofPartitions(drained(), health());
-    }
-
-    private Set<BrokerId> drained() {
-        return metadata.image().outOfService().drained();
-    }
-
-    private ClusterHealth health() {
-        return avoidsSuspects ? consensus.health() : ClusterHealth.WELL;
-    }
-
-    @Override
-    public void close() {
-        worker.close();
+    /** The delay lets the new leaders be reported, and spares clients a second move if the broker is only restarting. */
+    private boolean isSharingDue() {
+        LeaderFitness fitness = transfers.fitness(false);
+        List<BrokerId> now = metadata.image().brokers().stream()
+                .map(BrokerRegistered::id)
+                .filter(broker -> !fitness.isWell(broker))
+                .toList();
+        if (!now.equals(absent)) {
+            absent = now;
+            absentSince = nanos.getAsLong();
+        }
+        return !absent.isEmpty()
+                && shareAfter
+                        .filter(delay -> nanos.getAsLong() - absentSince >= delay.toNanos())
+                        .isPresent();
     }
 }

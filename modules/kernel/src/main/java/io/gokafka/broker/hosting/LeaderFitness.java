@@ -5,83 +5,99 @@ import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.ClusterHealth.Suspicion;
 import io.gokafka.api.consensus.GroupStatus;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which brokers should not lead, and who takes over from them. Leadership moves only to a fitter broker, so it never goes round in circles. Pure.
+ * Ranks brokers as leaders, and lists who may take over from a leader. An eviction only goes to a fitter broker, so it never goes in circles. Pure.
  *
- * @param suspects without any broker when the setting {@code avoid-suspect-brokers} is off
- * @param cutOff brokers that lead only when no other broker can, not even a drained one
+ * @param health has no faults when {@code avoid-suspect-brokers} is off
+ * @param isMetadata whether the group is the metadata's, whose leader every broker must reach
  */
-record LeaderFitness(Set<BrokerId> drained, Map<BrokerId, Suspicion> suspects, Set<BrokerId> cutOff) {
-    /** A follower that is further behind would hold up the writes while it catches up. */
-    private static final int MOST_ENTRIES_BEHIND = 256;
+record LeaderFitness(
+        Set<BrokerId> reachable,
+        Set<BrokerId> drained,
+        ClusterHealth health,
+        Predicate<BrokerId> isFull,
+        Predicate<BrokerId> isStopping,
+        boolean isMetadata) {
+    /** Writes would wait while a follower that is further behind catches up. */
+    private static final int MAX_ENTRIES_BEHIND = 256;
 
-    private enum Rank {
+    /** From the best leader to the worst. */
+    enum Rank {
         WELL,
         SUSPECT,
         DRAINED,
-        CUT_OFF
+        /** At one end of a broken link. Only counts for the metadata. */
+        CUT_OFF,
+        FULL,
+        STOPPING
     }
 
-    static LeaderFitness ofPartitions(Set<BrokerId> drained, ClusterHealth health) {
-        return new LeaderFitness(drained, health.suspects(), Set.of());
-    }
-
-    /** Every broker must reach the metadata's leader, so neither end of a broken link is fit. */
-    static LeaderFitness ofMetadata(Set<BrokerId> drained, ClusterHealth health) {
-        Set<BrokerId> ends = new HashSet<>();
-        health.brokenLinks().forEach(link -> ends.addAll(link.ends()));
-        return new LeaderFitness(drained, health.suspects(), ends);
-    }
-
-    Set<BrokerId> unfit() {
-        Set<BrokerId> unfit = new HashSet<>(drained);
-        unfit.addAll(suspects.keySet());
-        unfit.addAll(cutOff);
-        return unfit;
-    }
-
-    /**
-     * The fittest voter that keeps up, if that voter is fitter than the leader. The order of preference breaks a tie.
-     *
-     * @param isAble whether a voter is reachable and has disk space
-     */
-    Optional<BrokerId> successor(GroupStatus status, BrokerId leader, Predicate<BrokerId> isAble) {
-        List<BrokerId> able = status.voters().stream()
-                .filter(voter -> isAble.test(voter) && keepsUp(status, voter))
-                .toList();
-        boolean needsSlowDisk = able.stream().filter(voter -> !isSlow(voter)).count()
-                <= status.voters().size() / 2;
-        if (isSlow(leader) && needsSlowDisk && rank(leader) == Rank.SUSPECT) {
-            return Optional.empty(); // each commit would still wait for a slow disk
+    Rank rank(BrokerId broker) {
+        if (isStopping.test(broker)) {
+            return Rank.STOPPING;
         }
-        return able.stream()
-                .filter(voter -> rank(voter).compareTo(rank(leader)) < 0)
-                .min(Comparator.comparing(this::rank));
-    }
-
-    static boolean keepsUp(GroupStatus status, BrokerId follower) {
-        long match = status.matchIndex().getOrDefault(follower, 0L);
-        return match > 0 && status.commitIndex() - match <= MOST_ENTRIES_BEHIND;
-    }
-
-    private boolean isSlow(BrokerId broker) {
-        return suspects.get(broker) == Suspicion.SLOW_DISK;
-    }
-
-    private Rank rank(BrokerId broker) {
-        if (cutOff.contains(broker)) {
+        if (isFull.test(broker)) {
+            return Rank.FULL;
+        }
+        if (isMetadata
+                && health.brokenLinks().stream().anyMatch(link -> link.ends().contains(broker))) {
             return Rank.CUT_OFF;
         }
         if (drained.contains(broker)) {
             return Rank.DRAINED;
         }
-        return suspects.containsKey(broker) ? Rank.SUSPECT : Rank.WELL;
+        return health.suspects().containsKey(broker) ? Rank.SUSPECT : Rank.WELL;
+    }
+
+    boolean isWell(BrokerId broker) {
+        return reachable.contains(broker) && rank(broker) == Rank.WELL;
+    }
+
+    /** The reachable voters that keep up with the leader, and are not stopping. */
+    List<BrokerId> inSync(GroupStatus status) {
+        return status.voters().stream()
+                .filter(voter -> reachable.contains(voter) && keepsUp(status, voter) && !isStopping.test(voter))
+                .toList();
+    }
+
+    /** The voters that an unfit leader may hand over to. Empty if a new leader would not help. */
+    List<BrokerId> fitterThan(BrokerId leader, GroupStatus status) {
+        Rank own = rank(leader);
+        List<BrokerId> running =
+                status.voters().stream().filter(reachable::contains).toList();
+        boolean isInVain = switch (own) {
+            case SUSPECT ->
+                isSlow(leader) && !isMajority(inSync(status), voter -> !isSlow(voter) && !isFull.test(voter), status);
+            case FULL -> !isMajority(running, isFull.negate(), status);
+            default -> !isMajority(running, _ -> true, status);
+        };
+        // A leader that has to go cannot be choosy: its successor catches up during the transfer.
+        List<BrokerId> able = own.compareTo(Rank.FULL) >= 0 ? running : inSync(status);
+        return able.stream()
+                .filter(voter -> !isInVain && rank(voter).compareTo(own) < 0)
+                .toList();
+    }
+
+    /** Orders successors: those that keep up first, and then by rank. */
+    Comparator<BrokerId> bestFirst(GroupStatus status) {
+        return Comparator.<BrokerId, Boolean>comparing(voter -> !keepsUp(status, voter))
+                .thenComparing(this::rank);
+    }
+
+    private static boolean isMajority(List<BrokerId> voters, Predicate<BrokerId> counts, GroupStatus status) {
+        return voters.stream().filter(counts).count() > status.voters().size() / 2;
+    }
+
+    private static boolean keepsUp(GroupStatus status, BrokerId follower) {
+        long match = status.matchIndex().getOrDefault(follower, 0L);
+        return match > 0 && status.commitIndex() - match <= MAX_ENTRIES_BEHIND;
+    }
+
+    private boolean isSlow(BrokerId broker) {
+        return health.suspects().get(broker) == Suspicion.SLOW_DISK;
     }
 }

@@ -10,6 +10,7 @@ import io.gokafka.broker.hosting.ReplicaFaults.Remedy;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterMetadata;
+import io.gokafka.broker.metadata.IndexedImage;
 import io.gokafka.broker.partition.FreeSpace;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
@@ -86,6 +87,7 @@ public final class PartitionHost implements AutoCloseable {
             Repairs repairs,
             FreeSpace freeSpace,
             PartitionLeaders leaders,
+            LeaderTransfers transfers,
             Loop.Driver driver) {
         this.self = self;
         this.metadata = metadata;
@@ -94,10 +96,11 @@ public final class PartitionHost implements AutoCloseable {
         this.hosted = hosted;
         this.repairs = repairs;
         this.ties = new GroupTies(self, storage.list());
-        this.voters = new VotersAlignment(self, hosted.pace(), consensus::reachable, this::changed);
+        this.voters = new VotersAlignment(self, hosted.pace(), transfers, consensus::reachable, this::changed);
         this.successors = new Successors(self, leaders, this::changed, driver);
         this.faults = new ReplicaFaults(self, metadata, ties, successors, repairs, freeSpace, hosted.absences());
-        this.opening = new PartitionOpening(metadata, consensus, factory, hosted, this::stopped, agenda::touch);
+        this.opening =
+                new PartitionOpening(metadata, consensus, factory, hosted, transfers, this::stopped, agenda::touch);
         this.worker = Worker.of("partition-host", INTERVAL, this::pass);
         this.jobs = new PartitionJobs(this::mostJobs, worker::wake);
         this.releases = new Releases(self, leaders, this::changed, driver);
@@ -193,7 +196,8 @@ public final class PartitionHost implements AutoCloseable {
 
     private void pass() throws InterruptedException {
         boolean isOfNow = metadata.isOfThisLife(); // before the image is taken
-        ClusterImage image = metadata.image();
+        IndexedImage latest = metadata.latest();
+        ClusterImage image = latest.image();
         jobs.settle();
         long now = System.nanoTime();
         boolean all = looksAtAll.getAndSet(false) || now - lookedAtAll >= INTERVAL.toNanos();
@@ -203,6 +207,7 @@ public final class PartitionHost implements AutoCloseable {
                 agenda.again(key);
             }
         }
+        hosted.placed(latest.index());
         if (isOfNow) {
             hosted.lookedAt();
         }

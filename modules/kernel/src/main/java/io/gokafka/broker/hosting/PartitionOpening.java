@@ -24,6 +24,7 @@ final class PartitionOpening {
     private final Consensus consensus;
     private final PartitionFactory factory;
     private final HostedPartitions hosted;
+    private final LeaderTransfers transfers;
     private final BiConsumer<PartitionKey, Throwable> onFault;
     private final Consumer<PartitionKey> onLead;
 
@@ -36,12 +37,14 @@ final class PartitionOpening {
             Consensus consensus,
             PartitionFactory factory,
             HostedPartitions hosted,
+            LeaderTransfers transfers,
             BiConsumer<PartitionKey, Throwable> onFault,
             Consumer<PartitionKey> onLead) {
         this.metadata = metadata;
         this.consensus = consensus;
         this.factory = factory;
         this.hosted = hosted;
+        this.transfers = transfers;
         this.onFault = onFault;
         this.onLead = onLead;
     }
@@ -66,7 +69,7 @@ final class PartitionOpening {
             if (metadata.image().leaders().containsKey(key)) {
                 replica.begun();
             }
-            replica.keepLeadWhile(hosted.pace()::isPaused);
+            replica.handBackIf(voter -> transfers.mayHandBack(key, voter));
             hosted.add(key, partition);
             replica.addListener(hosted.changedPartitions().listenerFor(key));
             replica.addFaultListener(fault -> onFault.accept(key, fault));

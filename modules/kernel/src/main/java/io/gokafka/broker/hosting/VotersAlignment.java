@@ -8,7 +8,6 @@ import io.gokafka.broker.metadata.OutOfService;
 import io.gokafka.broker.partition.HandoverGate;
 import io.gokafka.broker.partition.Replica;
 import java.lang.System.Logger.Level;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,14 +41,20 @@ final class VotersAlignment {
     private final Map<PartitionKey, Change> changes = new ConcurrentHashMap<>();
     private final BrokerId self;
     private final ChangePace pace;
+    private final LeaderTransfers transfers;
     private final Supplier<Set<BrokerId>> reachable;
     private final Consumer<PartitionKey> onChanged;
 
     /** @param onChanged is told, on any thread, of a group whose voters were changed */
     VotersAlignment(
-            BrokerId self, ChangePace pace, Supplier<Set<BrokerId>> reachable, Consumer<PartitionKey> onChanged) {
+            BrokerId self,
+            ChangePace pace,
+            LeaderTransfers transfers,
+            Supplier<Set<BrokerId>> reachable,
+            Consumer<PartitionKey> onChanged) {
         this.self = self;
         this.pace = pace;
+        this.transfers = transfers;
         this.reachable = reachable;
         this.onChanged = onChanged;
     }
@@ -125,16 +130,10 @@ final class VotersAlignment {
 
     /** A leader that removed itself would leave the group without a leader. So the leader hands over, and its successor removes this voter. */
     private CompletableFuture<Void> leave(PartitionKey key, Change change) {
-        Replica replica = change.replica;
-        return replica.status()
-                .flatMap(status -> change.wanted.stream()
-                        .filter(voter -> reachable.get().contains(voter)
-                                && replica.hasFreeSpace(voter)
-                                && LeaderFitness.keepsUp(status, voter))
-                        .min(Comparator.comparing(replica::isEvicted)))
-                .map(successor -> replica.handOver(successor, HandoverGate.LONGEST_WAIT)
-                        .exceptionallyCompose(_ -> removeSelf(key, change)))
-                .orElseGet(() -> replica.handoverGate().pass(HandoverGate.LONGEST_WAIT, () -> removeSelf(key, change)));
+        return transfers
+                .leave(key, change.replica, change.wanted)
+                .exceptionallyCompose(_ ->
+                        change.replica.handoverGate().pass(HandoverGate.LONGEST_WAIT, () -> removeSelf(key, change)));
     }
 
     /** Without a successor that takes over, the move still ends. */
@@ -149,14 +148,16 @@ final class VotersAlignment {
     }
 
     /** A move changes the order of the voters only when a new replica has caught up. A drain cannot wait for that, so its order comes first. */
-    private static List<BrokerId> wanted(Replica replica, List<BrokerId> replicas, OutOfService outOfService) {
+    private List<BrokerId> wanted(Replica replica, List<BrokerId> replicas, OutOfService outOfService) {
         if (outOfService.drained().isEmpty()) {
             return replicas;
         }
         List<BrokerId> present = replica.status().map(GroupStatus::voters).orElse(replicas);
-        List<BrokerId> reordered = outOfService.leaderFirst(present);
+        // Whoever took over stays preferred, so the drained broker's leaders remain evenly spread.
+        BrokerId standIn = outOfService.drained().contains(present.getFirst()) ? self : present.getFirst();
+        List<BrokerId> reordered = outOfService.leaderFirst(present, standIn);
         return present.containsAll(replicas) || reordered.equals(present)
-                ? outOfService.leaderFirst(replicas)
+                ? outOfService.leaderFirst(replicas, standIn)
                 : reordered;
     }
 

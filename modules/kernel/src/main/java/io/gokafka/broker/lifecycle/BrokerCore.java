@@ -7,12 +7,16 @@ import io.gokafka.api.schema.SchemaFormats;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.broker.config.IdentityKeys;
+import io.gokafka.broker.config.IntegrityKeys;
 import io.gokafka.broker.config.LimitKeys;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LocalResources;
 import io.gokafka.broker.extension.LostBrokersInService;
 import io.gokafka.broker.extension.ObjectStores;
+import io.gokafka.broker.hosting.HostedPartitions;
+import io.gokafka.broker.hosting.LeaderEviction;
+import io.gokafka.broker.hosting.LeaderTransfers;
 import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.hosting.PartitionHost;
 import io.gokafka.broker.metadata.BrokerRemoval;
@@ -42,6 +46,9 @@ final class BrokerCore implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final Peers peers;
+    private final ClusterDirectory cluster;
+    private final LeaderTransfers transfers;
+    private final LeaderEviction eviction;
     private final Closer parts = new Closer();
     private volatile List<Runnable> stopSteps = List.of();
 
@@ -56,6 +63,17 @@ final class BrokerCore implements AutoCloseable {
                 base.connections(),
                 base.own().callable(metadata),
                 peer -> consensus.health().isBroken(base.id(), peer));
+        HostedPartitions hosted = replicas.hosted();
+        this.cluster = new ClusterDirectory(base.id(), base.identity().clusterId(), metadata, hosted, consensus);
+        this.transfers = new LeaderTransfers(
+                base.id(),
+                metadata,
+                consensus,
+                cluster.disks(),
+                hosted.pace(),
+                base.setting(IntegrityKeys.AVOID_SUSPECTS));
+        this.eviction = new LeaderEviction(
+                base.id(), metadata, hosted, transfers, consensus.rebalanceDelay(), System::nanoTime);
         base.topics().follow(metadata::image);
         base.security().follow(metadata::image);
         parts.add("metadata", metadata);
@@ -64,8 +82,6 @@ final class BrokerCore implements AutoCloseable {
     /** Begins to take part in the cluster. The broker is ready when the cluster has registered this start. */
     void start(Map<String, HostPort> endpoints, BrokerFeature.Instance features, String version) {
         KernelJobs jobs = new KernelJobs(base, disk, replicas, parts);
-        ClusterDirectory cluster =
-                new ClusterDirectory(base.id(), base.identity().clusterId(), metadata, replicas.hosted(), consensus);
         base.status().wire(cluster, metadata, replicas.hosted());
         base.own().wire(metadata, consensus, cluster.disks());
         jobs.watchStorage(cluster.disks());
@@ -84,8 +100,8 @@ final class BrokerCore implements AutoCloseable {
         Registration registration = new Registration(base, metadata, peers, cluster.otherClusters(), parts);
         ConsensusLimits limits = configureConsensus();
 
-        KernelServices kernel =
-                KernelServices.of(version, cluster, peers, disk.space(), base.security(), base.router(), base.clock());
+        KernelServices kernel = KernelServices.of(
+                version, cluster, peers, transfers, disk.space(), base.security(), base.router(), base.clock());
         parts.add("leader reports", kernel.reports());
         registration.contactMembers(kernel);
         addHandlers(kernel, limits);
@@ -100,9 +116,10 @@ final class BrokerCore implements AutoCloseable {
         PartitionHost host = replicas.openPartitions(kernel, installed, parts);
         jobs.startLogJobs(host);
         jobs.startDiskJobs(kernel, host);
-        jobs.startClusterJobs(peers);
+        jobs.startClusterJobs(peers, eviction);
         startFeatures(installed);
         registration.register(endpoints, kernel, clocks);
+        var _ = base.running().ready().thenRun(kernel.producerIds()::reserveAhead);
         parts.add("readiness", () -> base.status().suspend(Optional.of("shutting down")));
     }
 
@@ -120,7 +137,8 @@ final class BrokerCore implements AutoCloseable {
         RequestHandlers.add(
                 kernel,
                 base.topics(),
-                new BrokerRemoval(base.id(), metadata, consensus, peers::topicsOf, peers::logsOf),
+                new BrokerRemoval(
+                        base.id(), metadata, consensus, peers::topicsOf, peers::logsOf, transfers::leaveMetadata),
                 base.plugins().settingsWith(base.identity().storage()),
                 base.plugins().names(base.identity().storage()),
                 base.answers().defaultStorage(),
@@ -159,11 +177,13 @@ final class BrokerCore implements AutoCloseable {
     @Override
     public void close() {
         consensus.announceStop();
+        transfers.beginStop(base.config().shutdownTimeout());
         new GracefulStop(
                         base.id(),
                         metadata,
                         replicas.hosted(),
                         replicas::all,
+                        eviction::pass,
                         consensus::reachable,
                         base.transports(),
                         System::nanoTime)

@@ -124,6 +124,7 @@ final class BrokerReplicas {
                         disk.repairs(),
                         disk.space(),
                         kernel.partitionLeaders(),
+                        kernel.transfers(),
                         Loop.Driver.THREADS));
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -11,6 +12,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -20,12 +22,14 @@ import java.util.function.Supplier;
  * <p>Threading: for one thread.
  *
  * @param replicas the replicas of the partitions and of the metadata
+ * @param evict starts the handovers that are due, and returns whether any is under way
  */
 record GracefulStop(
         BrokerId self,
         ClusterMetadata metadata,
         HostedPartitions hosted,
         Supplier<List<Replica>> replicas,
+        BooleanSupplier evict,
         Supplier<Set<BrokerId>> reachable,
         List<Transport> transports,
         LongSupplier nanos) {
@@ -40,7 +44,7 @@ record GracefulStop(
         List<Replica> led = replicas.get().stream().filter(Replica::isLeader).toList();
         boolean hasPeers = reachable.get().size() > 1;
         try {
-            handOver(deadline);
+            handOver(led, deadline);
             if (!led.isEmpty() && hasPeers) {
                 long handedOver =
                         led.stream().filter(replica -> !replica.isLeader()).count();
@@ -54,17 +58,27 @@ record GracefulStop(
     }
 
     /** A broker without a replica goes by the metadata, and would show a partition of the stopped broker as offline. */
-    private void handOver(long deadline) throws InterruptedException {
-        Duration wait = Duration.ofNanos((deadline - nanos.getAsLong()) / 2);
-        List<LeadershipHandover.Group> groups = replicas.get().stream()
-                .map(replica -> new LeadershipHandover.Group(
-                        replica::status, target -> replica.handOver(target, wait), replica::isEvicted))
-                .toList();
-        new LeadershipHandover(self, reachable, nanos).run(groups, Duration.ofNanos(deadline - nanos.getAsLong()));
+    private void handOver(List<Replica> led, long deadline) throws InterruptedException {
+        while (deadline - nanos.getAsLong() > 0
+                && (evict.getAsBoolean() || led.stream().anyMatch(this::isElecting))) {
+            Thread.sleep(PAUSE);
+        }
         long reportDeadline = nanos.getAsLong() + REPORT_TIMEOUT.toNanos();
         while (mayWait(deadline) && mayWait(reportDeadline) && lacksSuccessor(metadata.image())) {
             Thread.sleep(PAUSE);
         }
+    }
+
+    /** The election after a failed transfer may need this broker's vote. */
+    private boolean isElecting(Replica replica) {
+        return replica.role().leader().isEmpty()
+                && replica.status()
+                        .map(GroupStatus::voters)
+                        .filter(voters -> voters.stream()
+                                        .filter(reachable.get()::contains)
+                                        .count()
+                                > voters.size() / 2)
+                        .isPresent();
     }
 
     private boolean lacksSuccessor(ClusterImage image) {
@@ -78,12 +92,10 @@ record GracefulStop(
 
     private void awaitClients(long deadline) throws InterruptedException {
         long handedOverAt = nanos.getAsLong();
-        long kept = leaderships();
         while (mayWait(deadline) && expectsRefresh(Duration.ofNanos(nanos.getAsLong() - handedOverAt))) {
             Thread.sleep(PAUSE);
-            if (leaderships() > kept) { // a broker of an earlier version has handed leadership back
-                handOver(deadline);
-                kept = leaderships();
+            if (evict.getAsBoolean()) { // a broker of an earlier version has handed leadership back
+                handOver(List.of(), deadline);
             }
         }
     }
@@ -104,10 +116,6 @@ record GracefulStop(
 
     private boolean expectsRefresh(Duration sinceHandover) {
         return transports.stream().anyMatch(transport -> transport.expectsMetadataRefresh(sinceHandover));
-    }
-
-    private long leaderships() {
-        return replicas.get().stream().filter(Replica::isLeader).count();
     }
 
     /** Waiting helps nobody when the cluster has no majority without this broker. */

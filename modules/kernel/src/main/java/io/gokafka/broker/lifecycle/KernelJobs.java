@@ -95,13 +95,7 @@ record KernelJobs(BrokerBase base, BrokerDisk disk, BrokerReplicas replicas, Clo
                         stalled::onState,
                         base.consensus()::reportDiskWait));
         FullDisks full = new FullDisks(
-                base.id(),
-                disks,
-                base.consensus(),
-                replicas::all,
-                replicas.hosted(),
-                kernel.partitionLeaders(),
-                disk.space());
+                base.id(), disks, replicas::all, replicas.hosted(), kernel.partitionLeaders(), disk.space());
         parts.add("full disks", Worker.start("full-disks", BrokerDisk.SPACE_INTERVAL, full::pass));
         SetAsideUpkeep upkeep = new SetAsideUpkeep(
                 disk.setAside(), host, disks, disk.space(), base.setting(IntegrityKeys.SET_ASIDE_BYTES), base.clock());
@@ -114,15 +108,15 @@ record KernelJobs(BrokerBase base, BrokerDisk disk, BrokerReplicas replicas, Clo
         var _ = base.running().ready().thenRun(worker::wake);
     }
 
-    void startClusterJobs(Peers peers) {
+    void startClusterJobs(Peers peers, LeaderEviction eviction) {
         ClusterMetadata metadata = replicas.metadata();
         HostedPartitions hosted = replicas.hosted();
         Consensus consensus = base.consensus();
         BrokerId self = base.id();
         parts.add("controller", new Controller(metadata, consensus));
-        parts.add(
-                "leader eviction",
-                new LeaderEviction(self, metadata, hosted, consensus, base.setting(IntegrityKeys.AVOID_SUSPECTS)));
+        Worker evicting =
+                parts.add("leader eviction", Worker.start("leader-eviction", LeaderEviction.INTERVAL, eviction::pass));
+        consensus.onReachableChange(_ -> evicting.wake());
         parts.add(
                 "level upgrade",
                 new LevelUpgrade(self, metadata, peers, base.setting(IdentityKeys.HOLD_FEATURE_LEVEL)));

@@ -18,10 +18,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -58,10 +58,18 @@ public final class BrokerRemoval {
     private final Consensus consensus;
     private final View view;
     private final Disks disks;
+    private final Supplier<CompletableFuture<Void>> handOver;
     private final CancelledRemovals cancelled = new CancelledRemovals(System::nanoTime);
 
-    /** Makes one. */
-    public BrokerRemoval(BrokerId self, ClusterMetadata metadata, Consensus consensus, View view, Disks disks) {
+    /** @param handOver moves the metadata's leadership to another broker */
+    public BrokerRemoval(
+            BrokerId self,
+            ClusterMetadata metadata,
+            Consensus consensus,
+            View view,
+            Disks disks,
+            Supplier<CompletableFuture<Void>> handOver) {
+        this.handOver = handOver;
         this.disks = disks;
         this.self = self;
         this.metadata = metadata;
@@ -163,22 +171,20 @@ public final class BrokerRemoval {
         if (!id.equals(self)) {
             return;
         }
-        Optional<BrokerId> other = metadata.replica().status().stream()
-                .flatMap(s -> s.voters().stream())
-                .filter(v -> !v.equals(self) && consensus.reachable().contains(v))
-                .findFirst();
-        if (other.isEmpty()) {
+        if (metadata.voters().stream()
+                .noneMatch(voter -> !voter.equals(self) && consensus.reachable().contains(voter))) {
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "broker '" + id + "' is the only one that is up: it cannot be removed");
         }
         try {
-            metadata.replica().transferLeadership(other.get()).join();
+            handOver.get().join();
         } catch (java.util.concurrent.CompletionException e) {
             if (!(e.getCause() instanceof ConsensusException)) {
                 throw e;
             }
         }
-        throw new RequestException(ErrorCode.NOT_LEADER, "the metadata is now led by " + other.get());
+        throw new RequestException(
+                ErrorCode.NOT_LEADER, "broker '" + id + "' is handing the metadata over before its removal; try again");
     }
 
     private boolean isVoter(BrokerId id) {

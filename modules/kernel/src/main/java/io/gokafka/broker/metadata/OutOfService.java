@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,14 +36,22 @@ public record OutOfService(Set<BrokerId> drained, Set<BrokerId> lost) {
      * order, so leadership returns when the drain ends.
      */
     public List<BrokerId> leaderFirst(List<BrokerId> voters) {
+        return voters.isEmpty() ? voters : leaderFirst(voters, voters.getFirst());
+    }
+
+    /** The same, but a given voter goes first in place of a drained one, unless it is drained too. */
+    public List<BrokerId> leaderFirst(List<BrokerId> voters, BrokerId standIn) {
         if (voters.isEmpty() || !drained.contains(voters.getFirst())) {
             return voters;
         }
         List<BrokerId> ordered = new ArrayList<>(voters);
-        voters.stream().filter(voter -> !drained.contains(voter)).findFirst().ifPresent(leader -> {
-            ordered.remove(leader);
-            ordered.addFirst(leader);
-        });
+        voters.stream()
+                .filter(voter -> !drained.contains(voter))
+                .min(Comparator.comparing(voter -> !voter.equals(standIn)))
+                .ifPresent(leader -> {
+                    ordered.remove(leader);
+                    ordered.addFirst(leader);
+                });
         return List.copyOf(ordered);
     }
 

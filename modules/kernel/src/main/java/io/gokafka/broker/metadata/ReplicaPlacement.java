@@ -26,6 +26,9 @@ final class ReplicaPlacement {
     private final Map<BrokerId, Integer> topicReplicas = new HashMap<>();
     private final Map<BrokerId, Integer> topicPreferred = new HashMap<>();
     private final Map<BrokerId, Map<BrokerId, Integer>> shared = new HashMap<>();
+    /** For each preferred leader, how often each broker comes second. */
+    private final Map<BrokerId, Map<BrokerId, Integer>> seconds = new HashMap<>();
+
     private Predicate<BrokerId> isFit = _ -> true;
     private @Nullable UUID topic;
 
@@ -87,6 +90,13 @@ final class ReplicaPlacement {
                 .thenComparingInt(this::preferredOf)
                 .thenComparingInt(this::replicasOf)
                 .thenComparing(Comparator.naturalOrder()));
+        if (ordered.size() > 2) {
+            // The second replica wins a tie when the leader dies, so a leader's followers take turns in that place.
+            Map<BrokerId, Integer> behindLeader = seconds.getOrDefault(ordered.getFirst(), Map.of());
+            ordered.subList(1, ordered.size())
+                    .sort(Comparator.<BrokerId, Boolean>comparing(b -> !isFit.test(b))
+                            .thenComparingInt(b -> behindLeader.getOrDefault(b, 0)));
+        }
         count(ordered);
         return List.copyOf(ordered);
     }
@@ -120,6 +130,9 @@ final class ReplicaPlacement {
     }
 
     private void countPairs(List<BrokerId> placed, int change) {
+        if (placed.size() > 1) {
+            seconds.computeIfAbsent(placed.getFirst(), _ -> new HashMap<>()).merge(placed.get(1), change, Integer::sum);
+        }
         for (BrokerId broker : placed) {
             Map<BrokerId, Integer> partners = shared.computeIfAbsent(broker, _ -> new HashMap<>());
             placed.forEach(partner -> partners.merge(partner, change, Integer::sum));

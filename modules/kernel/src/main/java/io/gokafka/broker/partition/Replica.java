@@ -17,7 +17,6 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.Vote;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +57,9 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
     private final HighWatermark highWatermark = new HighWatermark();
     private final List<List<BrokerId>> wantedVoters = new CopyOnWriteArrayList<>();
-    private volatile Set<BrokerId> unfitLeaders = Set.of();
-    private volatile BooleanSupplier keepsLead = () -> false;
+    private volatile Set<BrokerId> fullDisks = Set.of();
+    private volatile Predicate<BrokerId> mayHandBack = _ -> true;
     private volatile LedTerms led = new LedTerms(-1, -1);
-    private volatile Set<BrokerId> evicted = Set.of();
     private volatile boolean begun;
     private volatile boolean isClosed;
     private final AtomicInteger transfers = new AtomicInteger();
@@ -334,39 +333,29 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
                 || status().map(now -> now.voters().contains(broker)).orElse(true);
     }
 
-    /** Sets the brokers whose disks are full. Leadership does not return to those brokers by itself. */
-    public void avoidLeaders(Set<BrokerId> brokers) {
-        unfitLeaders = brokers;
+    /** Sets the brokers whose disks are full. */
+    public void fullDisks(Set<BrokerId> brokers) {
+        fullDisks = brokers;
     }
 
-    /** While a condition holds, leadership does not return to the preferred leader by itself. */
-    public void keepLeadWhile(BooleanSupplier condition) {
-        keepsLead = condition;
-    }
-
-    /** Sets the drained and suspect brokers. Leadership does not return to those brokers by itself. */
-    public void handNothingBackTo(Set<BrokerId> brokers) {
-        evicted = brokers;
-    }
-
-    /** Whether a voter should lead nothing, because it is drained or suspect. */
-    public boolean isEvicted(BrokerId voter) {
-        return evicted.contains(voter);
+    /** Sets to whom leadership may return by itself. The condition runs on the group's thread, and must be cheap. */
+    public void handBackIf(Predicate<BrokerId> condition) {
+        mayHandBack = condition;
     }
 
     @Override
     public boolean isFitToLead(BrokerId voter) {
-        return !isEvicted(voter) && hasFreeSpace(voter) && !keepsLead.getAsBoolean();
+        return mayHandBack.test(voter);
     }
 
     /** Whether the disk of a voter is not known to be full. */
     public boolean hasFreeSpace(BrokerId voter) {
-        return !unfitLeaders.contains(voter);
+        return !fullDisks.contains(voter);
     }
 
     /** Whether the disk of a voter is full; cheap while no disk is full. */
     boolean hasFullVoter() {
-        return !unfitLeaders.isEmpty() && voters().stream().anyMatch(unfitLeaders::contains);
+        return !fullDisks.isEmpty() && voters().stream().anyMatch(fullDisks::contains);
     }
 
     /** Whether a voter's disk is full, and the reachable voters with free disk space are no majority; cheap while no disk is full. */
@@ -401,11 +390,6 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         CompletableFuture<Void> transfer = open.transferLeadership(target);
         var _ = transfer.whenComplete((_, _) -> transfers.decrementAndGet());
         return transfer;
-    }
-
-    /** As {@link #transferLeadership}, for planned work: first waits at the {@link HandoverGate}, for {@code atMost} or less. */
-    public CompletableFuture<Void> handOver(BrokerId target, Duration atMost) {
-        return handoverGate.pass(atMost, () -> transferLeadership(target));
     }
 
     @Override

@@ -87,8 +87,16 @@ public final class MetadataLeader {
      */
     public <R extends Response> R applyRepeatable(Request<R> request, Supplier<CompletableFuture<R>> here)
             throws InterruptedException {
+        return applyRepeatable(request, here, PATIENCE);
+    }
+
+    /** The same call, with a timeout chosen by the caller. */
+    public <R extends Response> R applyRepeatable(
+            Request<R> request, Supplier<CompletableFuture<R>> here, Duration timeout) throws InterruptedException {
         return untilDone(
-                () -> attempt(request, here, true, SHORT_TRY), e -> e.code().isRetriable(), PATIENCE);
+                () -> attempt(request, here, true, SHORT_TRY),
+                e -> e.code().isRetriable() && e.code() != ErrorCode.UNKNOWN_TOPIC,
+                timeout);
     }
 
     private static Duration shorter(Duration one, Duration other) {

@@ -115,7 +115,19 @@ public final class Peers {
         throw sent.giveUp("within " + timeout.toMillis() + " ms");
     }
 
+    /** Like {@link #ask}, but the member handles the request as a client's. */
+    public <R extends Response> R askAsClient(BrokerId broker, Request<R> request, Duration timeout)
+            throws InterruptedException {
+        return send(broker, request, new RequestContext("gokafka", "broker")).await(timeout);
+    }
+
     private <R extends Response> Sent<R> send(BrokerId broker, Request<R> request) {
+        BrokerProof proof =
+                image.get().secret().map(secret -> secret.proofFor(broker)).orElse(BrokerProof.NONE);
+        return send(broker, request, new RequestContext(CLIENT_ID, "broker", proof));
+    }
+
+    private <R extends Response> Sent<R> send(BrokerId broker, Request<R> request, RequestContext context) {
         Optional<HostPort> address = image.get()
                 .broker(broker)
                 .flatMap(b -> Optional.ofNullable(b.endpoints().get(transport)));
@@ -123,9 +135,6 @@ public final class Peers {
             throw new RequestException(
                     ErrorCode.UNAVAILABLE, "broker '" + broker + "' has no known " + transport + " address");
         }
-        BrokerProof proof =
-                image.get().secret().map(secret -> secret.proofFor(broker)).orElse(BrokerProof.NONE);
-        RequestContext context = new RequestContext(CLIENT_ID, "broker", proof);
         return new Sent<>(address.get(), connections.broker(address.get()).submit(request, context));
     }
 

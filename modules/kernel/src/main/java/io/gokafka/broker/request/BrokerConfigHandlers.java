@@ -11,29 +11,27 @@ import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.metadata.BrokerConfigDecisions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Changes and describes the settings of running brokers. */
-record BrokerConfigHandlers(ClusterMetadata metadata, MetadataLeader leader, BrokerSettings file) {
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
+record BrokerConfigHandlers(ClusterMetadata metadata, MetadataBarrier barrier, BrokerSettings file) {
+    private static final Duration LEVEL_WITHIN = Duration.ofSeconds(5);
 
     void addTo(RequestRouter router) {
         router.addBlocking(AlterBrokerConfig.class, this::alter);
         router.addBlocking(DescribeBrokerConfig.class, (request, _) -> describe(request.broker()));
     }
 
-    /** Waits for this broker's metadata to show the change, so that the client's next request sees the new values. */
     private AlterBrokerConfig.Result alter(AlterBrokerConfig request, RequestContext context)
             throws InterruptedException {
         if (!BrokerConfigDecisions.isApplied(metadata.image(), request)) {
             // A new cluster reaches this level a moment after its start.
-            metadata.await(image -> image.level().includes(FeatureLevel.BROKER_CONFIGS), SEEN_WITHIN);
+            metadata.await(image -> image.level().includes(FeatureLevel.BROKER_CONFIGS), LEVEL_WITHIN);
         }
         try {
-            var _ = leader.apply(request, () -> metadata.alterConfig(request), context);
+            var _ = barrier.change(request, () -> metadata.alterConfig(request), context);
         } catch (RequestException e) {
             if (e.code() != ErrorCode.UNSUPPORTED) {
                 throw e;
@@ -43,9 +41,6 @@ record BrokerConfigHandlers(ClusterMetadata metadata, MetadataLeader leader, Bro
                 BrokerConfigDecisions.requireLevel(metadata.image());
                 throw e;
             }
-        }
-        if (!request.validateOnly()) {
-            metadata.await(image -> BrokerConfigDecisions.isApplied(image, request), SEEN_WITHIN);
         }
         return new AlterBrokerConfig.Result();
     }

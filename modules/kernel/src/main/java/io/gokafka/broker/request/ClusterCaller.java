@@ -125,6 +125,14 @@ public record ClusterCaller(Kernel kernel) {
                 });
     }
 
+    /** Like {@link #onLeader}, for work that changes the metadata. Returns when all healthy brokers act on the change. */
+    public <R extends Response> R changeOnLeader(
+            Request<R> request, RequestContext client, Duration atMost, Attempt<R> work) throws InterruptedException {
+        R result = onLeader(request, client, atMost, work);
+        kernel.barrier().await(client);
+        return result;
+    }
+
     /** Asks a broker, and waits for five seconds at most. */
     public <R extends Response> R ask(BrokerId broker, Request<R> request) throws InterruptedException {
         return ask(broker, request, ANSWER);

@@ -108,6 +108,11 @@ public final class ClusterDirectory {
         return consensus.health();
     }
 
+    /** The other brokers that are shutting down, or have shut down cleanly. */
+    public Set<BrokerId> stopping() {
+        return consensus.stopping();
+    }
+
     BrokerId self() {
         return self;
     }
@@ -172,12 +177,6 @@ public final class ClusterDirectory {
     /** Whether a broker can be reached from here. */
     public boolean isReachable(BrokerId broker) {
         return consensus.reachable().contains(broker);
-    }
-
-    /** Waits until this broker has heard that a broker leads a partition; false when the time is up. */
-    boolean awaitLeader(String topic, int partition, BrokerId wanted, Duration atMost) throws InterruptedException {
-        return metadata.await(
-                image -> leader(topic, partition).filter(wanted::equals).isPresent(), atMost);
     }
 
     /** Whether each partition has a leader that can be reached, and takes records. Begins with the last partition, which is opened last. */

@@ -1,12 +1,11 @@
 package io.gokafka.broker.request;
 
-import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
-import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.api.request.ReportLeaders;
 import io.gokafka.api.request.RequestContext;
@@ -14,19 +13,14 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.ConsensusNames;
 import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.metadata.BrokerRemoval;
-import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterMetadata;
-import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.peer.MetadataLeader;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** The handlers of what changes the cluster's metadata: done here if this broker leads it, else passed on. */
 final class ClusterHandlers {
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
     /**
      * The joining broker must get the reason of a refusal before its request times out, and then asks again. One request alone is also
@@ -34,10 +28,8 @@ final class ClusterHandlers {
      */
     private static final Duration JOIN_WITHIN = Duration.ofSeconds(4);
 
-    private static final Duration SEEN_BY_OTHERS_WITHIN = Duration.ofSeconds(2);
-
     private final ClusterMetadata metadata;
-    private final DeletionWait deletions;
+    private final MetadataBarrier barrier;
     private final MetadataLeader leader;
     private final TopicCreation creation;
     private final MutationCount mutations;
@@ -59,20 +51,15 @@ final class ClusterHandlers {
         this.removal = removal;
         this.replacement = new BrokerReplacement(kernel, consensus.leadsAlone());
         this.directory = kernel.directory();
-        this.deletions = new DeletionWait(
-                (broker, topic, timeout) -> !kernel.peers()
-                        .ask(broker, new Metadata(List.of(), false, false, List.of(topic)), timeout)
-                        .topics()
-                        .isEmpty(),
-                System::nanoTime);
+        this.barrier = kernel.barrier();
     }
 
     void addTo(RequestRouter router) {
         router.add(CreateTopic.class, mutations.counting(this::createTopic));
         router.add(DeleteTopic.class, mutations.counting(this::deleteTopic));
         router.add(CreatePartitions.class, mutations.counting(creation::addPartitions));
-        new ConfigAlteration(metadata, leader).addTo(router);
-        new ReassignmentHandlers(metadata, leader).addTo(router);
+        router.addBlocking(AlterTopicConfig.class, this::alterConfig);
+        new ReassignmentHandlers(metadata, leader, barrier).addTo(router);
         router.add(JoinCluster.class, (BlockingHandler<JoinCluster, JoinCluster.Result>)
                 (request, context) -> leader.apply(request, () -> joinHere(request), context, JOIN_WITHIN));
         router.add(RemoveBroker.class, (BlockingHandler<RemoveBroker, RemoveBroker.Result>) this::removeBroker);
@@ -92,32 +79,25 @@ final class ClusterHandlers {
     }
 
     private DeleteTopic.Result deleteTopic(DeleteTopic request, RequestContext context) throws InterruptedException {
-        Optional<UUID> id =
-                request.id().or(() -> metadata.image().topic(request.name()).map(ClusterImage.Topic::id));
-        DeleteTopic.Result deleted = leader.apply(
-                request, () -> metadata.deleteTopic(request).thenApply(d -> new DeleteTopic.Result()), context);
-        metadata.await(image -> image.topic(request.name()).isEmpty(), SEEN_WITHIN);
-        if (id.isPresent() && !leader.isBroker(context)) {
-            List<BrokerId> others = metadata.image().brokers().stream()
-                    .map(member -> member.id())
-                    .filter(broker -> !broker.equals(directory.self()) && directory.isReachable(broker))
-                    .toList();
-            deletions.await(id.get(), others, SEEN_BY_OTHERS_WITHIN);
-        }
-        return deleted;
+        return barrier.change(
+                request, () -> metadata.deleteTopic(request).thenApply(_ -> new DeleteTopic.Result()), context);
+    }
+
+    private AlterTopicConfig.Result alterConfig(AlterTopicConfig request, RequestContext context)
+            throws InterruptedException {
+        return barrier.change(request, () -> metadata.alterConfig(request), context);
     }
 
     private RemoveBroker.Result removeBroker(RemoveBroker request, RequestContext context) throws InterruptedException {
-        if (!request.cancel()) {
-            return leader.apply(request, () -> removal.remove(request.id()), context);
+        if (request.cancel()) {
+            return barrier.change(request, () -> removal.cancel(request.id()), context);
         }
-        RemoveBroker.Result cancelled = leader.apply(request, () -> removal.cancel(request.id()), context);
-        metadata.await(
-                image -> image.broker(request.id())
-                        .filter(BrokerRegistered::draining)
-                        .isEmpty(),
-                SEEN_WITHIN);
-        return cancelled;
+        RemoveBroker.Result removed = leader.apply(request, () -> removal.remove(request.id()), context);
+        if (!request.id().equals(directory.self())) {
+            // Also for a forwarded request, because it may come from the broker that is now shutting down.
+            barrier.await(RequestContext.LOCAL);
+        }
+        return removed;
     }
 
     private CompletableFuture<JoinCluster.Result> joinHere(JoinCluster request) {

@@ -6,42 +6,17 @@ import io.gokafka.api.request.ElectLeader;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
-import io.gokafka.broker.partition.HandoverGate;
 import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.PartitionLeader;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
 /** Has the leader of a partition hand over to the preferred replica, the first of those that the metadata names. */
-final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLeader.Result> {
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
-
-    private final BrokerId self;
-    private final TopicLookup lookup;
-    private final HostedPartitions hosted;
-    private final ClusterDirectory directory;
-    private final PartitionLeader leader;
-    private final UncleanElection unclean;
-
-    ElectLeaderHandler(
-            BrokerId self,
-            TopicLookup lookup,
-            HostedPartitions hosted,
-            ClusterDirectory directory,
-            PartitionLeader leader,
-            UncleanElection unclean) {
-        this.self = self;
-        this.lookup = lookup;
-        this.hosted = hosted;
-        this.directory = directory;
-        this.leader = leader;
-        this.unclean = unclean;
-    }
-
+record ElectLeaderHandler(KernelServices kernel, TopicLookup lookup, PartitionLeader leader, UncleanElection unclean)
+        implements BlockingHandler<ElectLeader, ElectLeader.Result> {
     @Override
     public ElectLeader.Result answer(ElectLeader request, RequestContext context) throws InterruptedException {
         String topic = request.topic();
@@ -49,19 +24,20 @@ final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLead
         if (request.unclean()) {
             return unclean.hold(known, new UncleanElection.Wish(request.partition(), true), request.needed(), context);
         }
-        BrokerId preferred = directory
-                .metadata()
+        List<BrokerId> replicas = known.replicas(request.partition());
+        BrokerId present = kernel.directory().leader(topic, request.partition()).orElse(replicas.getFirst());
+        BrokerId preferred = kernel.metadata()
                 .image()
                 .outOfService()
-                .leaderFirst(known.replicas(request.partition()))
+                .leaderFirst(replicas, present)
                 .getFirst();
-        if (!directory.alive().contains(preferred)) {
+        PartitionKey key = new PartitionKey(known.id(), request.partition());
+        if (!kernel.directory().alive().contains(preferred)) {
             throw notAvailable(preferred, "it is down");
         }
         ElectLeader.Result elected;
         try {
-            elected = leader.apply(
-                    topic, request.partition(), request, () -> transfer(known, request, preferred), context);
+            elected = leader.apply(topic, request.partition(), request, () -> transfer(key, preferred), context);
         } catch (RequestException e) {
             throw switch (e.code()) {
                 case NO_LEADER, NOT_LEADER, UNAVAILABLE ->
@@ -69,29 +45,24 @@ final class ElectLeaderHandler implements BlockingHandler<ElectLeader, ElectLead
                 default -> e;
             };
         }
-        directory.awaitLeader(topic, request.partition(), preferred, SEEN_WITHIN);
+        kernel.barrier().awaitLeader(context, key, preferred);
         return elected;
     }
 
     /** On the partition's leader. */
-    private ElectLeader.Result transfer(ClusterImage.Topic topic, ElectLeader request, BrokerId preferred)
-            throws InterruptedException {
-        Optional<Replica> replica = hosted.find(new PartitionKey(topic.id(), request.partition()))
-                .map(partition -> partition.replica())
-                .filter(Replica::isLeader);
+    private ElectLeader.Result transfer(PartitionKey key, BrokerId preferred) throws InterruptedException {
+        Optional<Replica> replica =
+                kernel.hosted().find(key).map(partition -> partition.replica()).filter(Replica::isLeader);
         if (replica.isEmpty()) {
             throw new RequestException(ErrorCode.NO_LEADER, "this broker does not lead the partition any more");
         }
-        if (self.equals(preferred)) {
+        if (kernel.self().equals(preferred)) {
             throw new RequestException(
                     ErrorCode.ELECTION_NOT_NEEDED,
                     "broker '" + preferred + "', the preferred replica, leads the partition already");
         }
-        if (replica.get().isEvicted(preferred)) {
-            throw notAvailable(preferred, "it is drained or suspect; 'gokafka status' says why");
-        }
         try {
-            replica.get().handOver(preferred, HandoverGate.LONGEST_WAIT).get();
+            kernel.transfers().transferTo(key, replica.get(), preferred).get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ConsensusException.NotLeader moved) {
                 // Leadership has just moved: whoever looks for the leader finds the next one.

@@ -39,6 +39,9 @@ public interface Kernel {
     /** Passes changes on to the leader of the metadata. */
     MetadataLeader leader();
 
+    /** Makes an admin change visible on all healthy brokers before the client gets its response. */
+    MetadataBarrier barrier();
+
     /** Answers requests, without a check of rights. */
     RequestRouter router();
 

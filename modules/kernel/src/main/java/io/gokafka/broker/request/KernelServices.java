@@ -6,6 +6,7 @@ import io.gokafka.broker.disk.DiskSpace;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.hosting.LeaderReports;
+import io.gokafka.broker.hosting.LeaderTransfers;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.Peers;
@@ -20,7 +21,9 @@ public record KernelServices(
         HostedPartitions hosted,
         Peers peers,
         MetadataLeader leader,
+        MetadataBarrier barrier,
         LeaderReports reports,
+        LeaderTransfers transfers,
         DiskSpace space,
         BrokerSecurity security,
         RequestRouter router,
@@ -35,6 +38,7 @@ public record KernelServices(
             String version,
             ClusterDirectory directory,
             Peers peers,
+            LeaderTransfers transfers,
             DiskSpace space,
             BrokerSecurity security,
             RequestRouter router,
@@ -43,6 +47,7 @@ public record KernelServices(
         ClusterMetadata metadata = directory.metadata();
         HostedPartitions hosted = directory.hosted();
         MetadataLeader leader = new MetadataLeader(self, metadata, peers);
+        MetadataBarrier barrier = new MetadataBarrier(directory, leader, peers, security.users(), router);
         InternalTopics internalTopics = new InternalTopics();
         return new KernelServices(
                 self,
@@ -52,12 +57,14 @@ public record KernelServices(
                 hosted,
                 peers,
                 leader,
+                barrier,
                 new LeaderReports(self, metadata, leader, hosted.absences()),
+                transfers,
                 space,
                 security,
                 router,
                 internalTopics,
-                new TopicCreation(metadata, leader, directory, internalTopics),
+                new TopicCreation(metadata, leader, barrier, directory, internalTopics),
                 new ProducerIds(metadata, leader),
                 new Failures(directory),
                 clock);

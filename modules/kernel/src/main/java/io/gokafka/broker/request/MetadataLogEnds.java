@@ -37,8 +37,21 @@ final class MetadataLogEnds {
 
     /** The offset, with the leader's term. */
     ListOffsets.Result answer(ListOffsets request, RequestContext context) throws InterruptedException {
-        return leader.apply(
-                request, () -> CompletableFuture.completedFuture(here(request.partition())), context, PATIENCE);
+        return leader.apply(request, () -> confirmed(request.partition()), context, PATIENCE);
+    }
+
+    /** An offset that no change committed before the call lies beyond. Waits for a leader if there is none. */
+    long committed(Duration timeout) throws InterruptedException {
+        ListOffsets request = new ListOffsets(TOPIC, COMMITTED, new ListOffsets.Query.Latest());
+        return leader.applyRepeatable(request, () -> confirmed(COMMITTED), timeout)
+                .offset();
+    }
+
+    /** A deposed leader would miss its successor's commits. */
+    private CompletableFuture<ListOffsets.Result> confirmed(int number) {
+        return number == COMMITTED
+                ? metadata.confirmedIndex().thenApply(_ -> here(number))
+                : CompletableFuture.completedFuture(here(number));
     }
 
     private ListOffsets.Result here(int number) {

@@ -1,30 +1,52 @@
 package io.gokafka.broker.request;
 
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
-import java.util.concurrent.locks.ReentrantLock;
+import io.gokafka.broker.text.RecoveryAdvice;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * Gives producers their ids, from a block that this broker takes from the metadata at a time. What is left of it when the broker
- * stops is never given.
+ * Gives producers their ids, from blocks that this broker takes from the metadata. It takes each block well ahead, so that new producers can start
+ * while the metadata has no majority. What is left when the broker stops is never used.
  *
- * <p>Threading: safe for use by several threads; while one takes a block, the others wait.
+ * <p>Threading: safe for use by several threads. A virtual thread takes each block.
  */
 public final class ProducerIds implements BlockingHandler<InitProducer, InitProducer.Result> {
     private static final InitProducer BLOCK = new InitProducer();
+    /** Shorter than clients' request timeouts, so that they hear the reason. */
+    private static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
-    private final ReentrantLock lock = new ReentrantLock();
+    // Guarded by this.
+    private CompletableFuture<InitProducer.Result> reserve =
+            CompletableFuture.failedFuture(new CancellationException());
     private long next;
     private long end;
 
     ProducerIds(ClusterMetadata metadata, MetadataLeader leader) {
         this.metadata = metadata;
         this.leader = leader;
+    }
+
+    /** Starts to take the next block, unless there is one. */
+    public synchronized void reserveAhead() {
+        if (reserve.isCompletedExceptionally()) {
+            BlockingHandler<InitProducer, InitProducer.Result> taking =
+                    (_, _) -> leader.applyRepeatable(BLOCK, metadata::takeProducerIds);
+            reserve = taking.handle(BLOCK, RequestContext.LOCAL);
+        }
     }
 
     /** Another broker asks for a block: the answer is its first id. Who cannot prove to be one gets a single id, and is told so. */
@@ -34,22 +56,38 @@ public final class ProducerIds implements BlockingHandler<InitProducer, InitProd
             throw MissingFeature.ofRequest("InitProducer with a transactional id");
         }
         if (leader.isBroker(context)) {
-            return takeBlock(context);
+            return leader.apply(BLOCK, metadata::takeProducerIds, context);
         }
-        lock.lockInterruptibly();
-        try {
-            if (next == end) {
-                InitProducer.Result block = takeBlock(RequestContext.LOCAL);
-                next = block.producerId();
-                end = next + (block.ids() == 0 ? ClusterMetadata.PRODUCER_IDS : block.ids());
+        while (true) {
+            CompletableFuture<InitProducer.Result> awaited;
+            synchronized (this) {
+                if (next == end && reserve.state() == Future.State.SUCCESS) {
+                    InitProducer.Result block = reserve.resultNow();
+                    next = block.producerId();
+                    end = next + (block.ids() == 0 ? ClusterMetadata.PRODUCER_IDS : block.ids());
+                    reserve = CompletableFuture.failedFuture(new CancellationException());
+                }
+                if (end - next <= ClusterMetadata.PRODUCER_IDS / 2) {
+                    reserveAhead();
+                }
+                if (next < end) {
+                    return new InitProducer.Result(next++, (short) 0);
+                }
+                awaited = reserve;
             }
-            return new InitProducer.Result(next++, (short) 0);
-        } finally {
-            lock.unlock();
+            await(awaited);
         }
     }
 
-    private InitProducer.Result takeBlock(RequestContext context) throws InterruptedException {
-        return leader.apply(BLOCK, metadata::takeProducerIds, context);
+    private void await(CompletableFuture<?> block) throws InterruptedException {
+        try {
+            var _ = block.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            String why = metadata.leader().isEmpty()
+                    ? RecoveryAdvice.NO_LEADER
+                    : "the metadata's leader has not granted more yet; try again";
+            throw new RequestException(
+                    ErrorCode.NO_LEADER, "this broker has used up its reserved producer ids, and " + why);
+        }
     }
 }

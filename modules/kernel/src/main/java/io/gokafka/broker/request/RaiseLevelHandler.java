@@ -8,29 +8,21 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.peer.LevelSurvey;
 import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Raises the feature level at an operator's request. The metadata's leader first asks every member which levels the member knows. */
 record RaiseLevelHandler(KernelServices kernel) {
     private static final System.Logger LOG = System.getLogger(RaiseLevelHandler.class.getName());
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
-    /** Waits for this broker's metadata to show the level, so that the client's next request can use the level. */
     RaiseFeatureLevel.Result raise(RaiseFeatureLevel request, RequestContext context) throws InterruptedException {
-        RaiseFeatureLevel.Result result;
         try {
-            result = kernel.leader().apply(request, () -> raiseHere(request), context);
+            return kernel.barrier().change(request, () -> raiseHere(request), context);
         } catch (RequestException e) {
             throw e.code() == ErrorCode.UNSUPPORTED
                     ? refusal("the metadata's leader runs an earlier version. Upgrade all brokers first")
                     : e;
         }
-        if (!request.validateOnly()) {
-            kernel.metadata().await(image -> image.level().number() >= result.level(), SEEN_WITHIN);
-        }
-        return result;
     }
 
     private CompletableFuture<RaiseFeatureLevel.Result> raiseHere(RaiseFeatureLevel request) {

@@ -64,13 +64,13 @@ public final class RequestHandlers {
         ConfigDescription configs = new ConfigDescription(kernel.self(), kernel.metadata(), settings);
         router.add(DescribeConfig.class, configs);
         router.addBlocking(DescribeNewTopicConfig.class, (request, _) -> configs.ofNewTopic(request));
-        new BrokerConfigHandlers(kernel.metadata(), kernel.leader(), settings).addTo(router);
+        new BrokerConfigHandlers(kernel.metadata(), kernel.barrier(), settings).addTo(router);
         router.add(InitProducer.class, kernel.producerIds());
         new ClusterHandlers(kernel, removal, consensus, defaultStorage).addTo(router);
         new ThrottleHandlers(
-                        kernel.metadata(), kernel.leader(), settings.settings().get(LimitKeys.MOVE_RATE), consensus)
+                        kernel.metadata(), kernel.barrier(), settings.settings().get(LimitKeys.MOVE_RATE), consensus)
                 .addTo(router);
-        new SecurityHandlers(kernel.metadata(), kernel.leader(), kernel.security()).addTo(router);
+        new SecurityHandlers(kernel.metadata(), kernel.barrier(), kernel.security()).addTo(router);
         router.tellFeatures(() -> FeatureVersions.at(kernel.directory().level()));
     }
 
@@ -111,8 +111,8 @@ public final class RequestHandlers {
                 new MetadataHandler(metadata, leader, directory, kernel.peers(), lookup, MetadataHandler.CREATION));
         BrokerId self = kernel.self();
         PartitionLeader partitions = new PartitionLeader(self, kernel.peers(), directory::leader);
-        UncleanElection unclean = new UncleanElection(self, metadata, leader, hosted, directory, partitions, consensus);
-        router.add(ElectLeader.class, new ElectLeaderHandler(self, lookup, hosted, directory, partitions, unclean));
+        UncleanElection unclean = new UncleanElection(kernel, partitions, consensus);
+        router.add(ElectLeader.class, new ElectLeaderHandler(kernel, lookup, partitions, unclean));
         router.addBlocking(
                 RecoverPartition.class,
                 (request, context) -> unclean.hold(

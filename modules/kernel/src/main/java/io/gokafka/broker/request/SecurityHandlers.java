@@ -10,14 +10,11 @@ import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Acl;
-import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.SecurityDecisions;
-import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.GroupAclChecks;
 import io.gokafka.broker.security.access.Authorizer;
@@ -27,18 +24,11 @@ import io.gokafka.broker.text.Hosts;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 
-/** The handlers of users, rules and quotas. A change is answered when this broker has heard of it. */
+/** The handlers of users, rules and quotas. */
 final class SecurityHandlers {
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
     /** A new cluster raises its level within moments of its start. */
     private static final Duration LEVEL_WITHIN = Duration.ofSeconds(3);
@@ -47,14 +37,14 @@ final class SecurityHandlers {
             "this broker runs with security=off, so every client may do everything; 'gokafka secure init' sets security up";
 
     private final ClusterMetadata metadata;
-    private final MetadataLeader leader;
+    private final MetadataBarrier barrier;
     private final Users users;
     private final Authorizer authorizer;
     private final GroupAclChecks groupAcls;
 
-    SecurityHandlers(ClusterMetadata metadata, MetadataLeader leader, BrokerSecurity security) {
+    SecurityHandlers(ClusterMetadata metadata, MetadataBarrier barrier, BrokerSecurity security) {
         this.metadata = metadata;
-        this.leader = leader;
+        this.barrier = barrier;
         this.users = security.users();
         this.authorizer = security.authorizer();
         this.groupAcls = security.groupAcls();
@@ -82,16 +72,7 @@ final class SecurityHandlers {
             groupAcls.requireClaim();
             checkLevel(FeatureLevel.JGROUPS_RAFT, "ACLs for groups");
         }
-        AlterAcls.Result result = leader.apply(request, () -> metadata.alterAcls(request), context);
-        Set<Acl> gone = new HashSet<>(result.removed());
-        request.add().forEach(gone::remove);
-        metadata.await(
-                image -> {
-                    Set<Acl> now = new HashSet<>(image.security().acls());
-                    return now.containsAll(request.add()) && Collections.disjoint(now, gone);
-                },
-                SEEN_WITHIN);
-        return result;
+        return barrier.change(request, () -> metadata.alterAcls(request), context);
     }
 
     private DescribeAcls.Result acls(DescribeAcls request) {
@@ -113,23 +94,7 @@ final class SecurityHandlers {
     private AlterUser.Result alterUser(AlterUser request, RequestContext context) throws InterruptedException {
         checkOn(request.set().isEmpty() ? ErrorCode.UNKNOWN_USER : ErrorCode.UNSUPPORTED);
         checkLevel(FeatureLevel.SECURITY, "users");
-        AlterUser.Result result =
-                leader.apply(request, () -> metadata.alterUser(request, users.initial(request.name())), context);
-        metadata.await(_ -> isSeen(request, users.credentials(request.name())), SEEN_WITHIN);
-        users.reviewSessions();
-        return result;
-    }
-
-    /** A request may have two credentials for a mechanism, and either may be the one that is stored. */
-    private static boolean isSeen(AlterUser change, List<ScramCredential> now) {
-        if (change.set().isEmpty()) {
-            return now.stream().noneMatch(each -> change.remove().contains(each.mechanism()));
-        }
-        return now.stream().filter(change.set()::contains).count()
-                == change.set().stream()
-                        .map(ScramCredential::mechanism)
-                        .distinct()
-                        .count();
+        return barrier.change(request, () -> metadata.alterUser(request, users.initial(request.name())), context);
     }
 
     private DescribeUsers.User user(String name) {
@@ -148,17 +113,7 @@ final class SecurityHandlers {
         checkLevel(
                 SecurityDecisions.levelOf(request.entity(), request.set().keySet()),
                 "controller_mutation_rate and quotas of IP addresses");
-        AlterQuotas.Result result = leader.apply(request, () -> metadata.alterQuotas(request), context);
-        metadata.await(
-                image -> request.validateOnly()
-                        || isSeen(request, image.security().quotas().getOrDefault(request.entity(), Map.of())),
-                SEEN_WITHIN);
-        return result;
-    }
-
-    private static boolean isSeen(AlterQuotas change, Map<QuotaType, Double> now) {
-        return Stream.concat(change.set().keySet().stream(), change.remove().stream())
-                .allMatch(type -> Objects.equals(now.get(type), change.set().get(type)));
+        return barrier.change(request, () -> metadata.alterQuotas(request), context);
     }
 
     private void checkOn(ErrorCode otherwise) {

@@ -7,8 +7,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.ThrottleDecisions;
-import io.gokafka.broker.peer.MetadataLeader;
-import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
@@ -16,30 +14,24 @@ import java.util.OptionalLong;
  *
  * @param configured this broker's {@code move-rate}, in bytes a second
  */
-record ThrottleHandlers(ClusterMetadata metadata, MetadataLeader leader, long configured, ConsensusLimits consensus) {
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
-
+record ThrottleHandlers(ClusterMetadata metadata, MetadataBarrier barrier, long configured, ConsensusLimits consensus) {
     void addTo(RequestRouter router) {
         router.addBlocking(AlterThrottle.class, this::alter);
         router.addBlocking(DescribeThrottles.class, (_, _) -> ThrottleDecisions.describe(metadata.image(), configured));
     }
 
-    /** Waits for this broker's metadata to show the change, so that the client's next request sees the new rates. */
     private AlterThrottle.Result alter(AlterThrottle request, RequestContext context) throws InterruptedException {
         if (isLimit(request.send()) || isLimit(request.receive())) {
             consensus.checkThrottles();
             metadata.requireUpgradedConsensus("throttles");
         }
         try {
-            var _ = leader.apply(request, () -> metadata.alterThrottle(request), context);
+            var _ = barrier.change(request, () -> metadata.alterThrottle(request), context);
         } catch (RequestException e) {
             // kafka-reassign-partitions --verify removes throttles, also while an earlier version leads the metadata.
             if (e.code() != ErrorCode.UNSUPPORTED || !ThrottleDecisions.isApplied(metadata.image(), request)) {
                 throw e;
             }
-        }
-        if (!request.validateOnly()) {
-            metadata.await(image -> ThrottleDecisions.isApplied(image, request), SEEN_WITHIN);
         }
         return new AlterThrottle.Result();
     }

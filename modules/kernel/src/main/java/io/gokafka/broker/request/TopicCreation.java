@@ -14,11 +14,14 @@ import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Creates topics and partitions, and waits until they can be used: until this broker knows them and their partitions have leaders.
+ * Creates topics and partitions, and waits until they can be used: until their partitions have leaders that all healthy brokers know.
  *
  * <p>Threading: safe for use by several threads; blocks.
  */
@@ -31,17 +34,20 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
 
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
+    private final MetadataBarrier barrier;
     private final ClusterDirectory directory;
     private final InternalTopics internalTopics;
 
     TopicCreation(
             ClusterMetadata metadata,
             MetadataLeader leader,
+            MetadataBarrier barrier,
             ClusterDirectory directory,
             InternalTopics internalTopics) {
         this.internalTopics = internalTopics;
         this.metadata = metadata;
         this.leader = leader;
+        this.barrier = barrier;
         this.directory = directory;
     }
 
@@ -51,7 +57,7 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
         if (request.validateOnly()) {
             return created;
         }
-        awaitUsable(request.name(), 1, USABLE_WITHIN);
+        awaitUsable(request.name(), 1, context, USABLE_WITHIN);
         return metadata.image()
                 .topic(request.name())
                 .map(topic -> new CreateTopic.Result(directory.describe(topic)))
@@ -119,7 +125,7 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
             }
         }
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
-        awaitUsable(request.name(), 1, left.compareTo(USABLE_WITHIN) < 0 ? left : USABLE_WITHIN);
+        awaitUsable(request.name(), 1, context, left.compareTo(USABLE_WITHIN) < 0 ? left : USABLE_WITHIN);
     }
 
     /** Gives a topic more partitions. */
@@ -127,7 +133,7 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
             throws InterruptedException {
         CreatePartitions.Result added = leader.apply(request, () -> metadata.addPartitions(request), context);
         if (!request.validateOnly()) {
-            awaitUsable(request.topic(), request.total(), USABLE_WITHIN);
+            awaitUsable(request.topic(), request.total(), context, USABLE_WITHIN);
         }
         return added;
     }
@@ -141,7 +147,8 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
     }
 
     /** Leaders are looked for where they show first: in this broker's own replicas, or in the metadata. */
-    private void awaitUsable(String name, int partitions, Duration within) throws InterruptedException {
+    private void awaitUsable(String name, int partitions, RequestContext context, Duration within)
+            throws InterruptedException {
         long deadline = System.nanoTime() + within.toNanos();
         if (!metadata.await(image -> has(image, name, partitions), within)) {
             throw new RequestException(
@@ -151,6 +158,10 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
         while (System.nanoTime() < deadline && !hasLeaders(name)) {
             metadata.await(image -> hasLeaders(name), Duration.ofMillis(20));
         }
+        // Other brokers cannot know leaders that do not exist, as when the assigned brokers are down.
+        Optional<UUID> led =
+                metadata.image().topic(name).filter(directory::isLed).map(ClusterImage.Topic::id);
+        barrier.await(context, led.map(Set::of).orElse(Set.of()));
     }
 
     private static boolean has(ClusterImage image, String name, int partitions) {

@@ -19,7 +19,6 @@ import io.gokafka.broker.partition.Replica;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
 import io.gokafka.broker.text.RecoveryAdvice;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +36,6 @@ import java.util.stream.Stream;
  * partition may be led all the time, cannot do it among themselves.
  */
 final class UncleanElection {
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
-
     /** What an operator has asked for. */
     record Wish(int partition, boolean acceptsLoss) {
         Request<ElectLeader.Result> toRequest(String topic, Optional<List<BrokerId>> needed) {
@@ -51,24 +48,19 @@ final class UncleanElection {
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
+    private final MetadataBarrier barrier;
     private final HostedPartitions hosted;
     private final ClusterDirectory directory;
     private final PartitionLeader others;
     private final ConsensusLimits consensus;
 
-    UncleanElection(
-            BrokerId self,
-            ClusterMetadata metadata,
-            MetadataLeader leader,
-            HostedPartitions hosted,
-            ClusterDirectory directory,
-            PartitionLeader others,
-            ConsensusLimits consensus) {
-        this.self = self;
-        this.metadata = metadata;
-        this.leader = leader;
-        this.hosted = hosted;
-        this.directory = directory;
+    UncleanElection(KernelServices kernel, PartitionLeader others, ConsensusLimits consensus) {
+        this.self = kernel.self();
+        this.metadata = kernel.metadata();
+        this.leader = kernel.leader();
+        this.barrier = kernel.barrier();
+        this.hosted = kernel.hosted();
+        this.directory = kernel.directory();
         this.others = others;
         this.consensus = consensus;
     }
@@ -169,7 +161,7 @@ final class UncleanElection {
             try {
                 ElectLeader.Result elected =
                         broker.equals(self) ? leadHere(topic, request, members) : others.ask(broker, question);
-                directory.awaitLeader(topic.name(), partition, broker, SEEN_WITHIN);
+                barrier.awaitLeader(RequestContext.LOCAL, new PartitionKey(topic.id(), partition), broker);
                 return Optional.of(elected);
             } catch (RequestException e) {
                 if (e.code() == ErrorCode.ELECTION_NOT_NEEDED

@@ -35,6 +35,7 @@ import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.InternalTopics;
 import io.gokafka.broker.hosting.LeaderReports;
+import io.gokafka.broker.hosting.LeaderTransfers;
 import io.gokafka.broker.hosting.PartitionFactory;
 import io.gokafka.broker.hosting.PartitionHost;
 import io.gokafka.broker.hosting.Repairs;
@@ -203,6 +204,7 @@ public final class BrokerWorld implements AutoCloseable {
                 "test",
                 directory,
                 peers,
+                new LeaderTransfers(SELF, metadata, consensus, directory.disks(), hosted.pace(), true),
                 new DiskSpace("test", DiskSpace.Probe.of(WORKING_DIRECTORY), 0),
                 new BrokerSecurity(SETTINGS, router::isOpen, InstantSource.system()),
                 router,
@@ -217,7 +219,8 @@ public final class BrokerWorld implements AutoCloseable {
                         metadata,
                         consensus,
                         peers::topicsOf,
-                        _ -> new DescribeLogs.Result("", -1, -1, List.of())),
+                        _ -> new DescribeLogs.Result("", -1, -1, List.of()),
+                        kernel.transfers()::leaveMetadata),
                 new BrokerSettings(SETTINGS, BrokerKeys.all()),
                 List.of(),
                 "file",
@@ -258,6 +261,7 @@ public final class BrokerWorld implements AutoCloseable {
                 repairs,
                 freeSpace,
                 (keys, replica, confirmed) -> leaders.ask(keys, replica, confirmed),
+                kernel.transfers(),
                 driver);
     }
 
@@ -318,20 +322,6 @@ public final class BrokerWorld implements AutoCloseable {
     /** Creates a topic; this broker gets a replica of each partition if it is one of so many. */
     public void createTopic(String name, int partitions, int replicas) {
         result(send(new CreateTopic(name, partitions, replicas, Map.of(), false)));
-        if (replicas == consensus.reachable().size()) {
-            for (int partition = 0; partition < partitions; partition++) {
-                awaitBegun(name, partition);
-            }
-        }
-    }
-
-    /** Waits until a new partition takes markers and share fetches. The answer to its creation may come earlier. */
-    public void awaitBegun(String topic, int partition) {
-        until(
-                "the partition is open, and the host has noted its first leader",
-                () -> hosted.find(topic, partition)
-                        .filter(open -> open.replica().hasBegun())
-                        .isPresent());
     }
 
     /** Creates a topic of one partition that nobody leads yet: the answer, which comes once it can be used, is not waited for. */

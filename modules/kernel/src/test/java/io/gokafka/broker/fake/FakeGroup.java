@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class FakeGroup implements ReplicaGroup {
     private final Deque<ConsensusException> refusals = new ArrayDeque<>();
     private Map<BrokerId, Long> matches = Map.of();
     private List<BrokerId> voters;
+    private volatile Set<BrokerId> refusingSuccessors = Set.of();
     private boolean holdsNewVoters;
     private volatile Role role = new Role.Follower(0, Optional.empty());
     private volatile Runnable beforePropose = () -> {};
@@ -314,6 +316,9 @@ public final class FakeGroup implements ReplicaGroup {
 
     @Override
     public CompletableFuture<Void> transferLeadership(BrokerId target) {
+        if (refusingSuccessors.contains(target)) {
+            return CompletableFuture.failedFuture(new ConsensusException.Refused(target + " did not take over", null));
+        }
         follow(Optional.of(target));
         return CompletableFuture.completedFuture(null);
     }
@@ -334,6 +339,11 @@ public final class FakeGroup implements ReplicaGroup {
         }
         voters = List.copyOf(wanted);
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Transfers to a broker fail from now on. */
+    public void failTransfersTo(BrokerId broker) {
+        refusingSuccessors = Set.of(broker);
     }
 
     /** From now on no new voter catches up, so a change that adds one never ends. */

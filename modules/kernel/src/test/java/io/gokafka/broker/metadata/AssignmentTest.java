@@ -215,7 +215,8 @@ final class AssignmentTest {
                         world.metadata,
                         world.consensus,
                         view,
-                        _ -> new DescribeLogs.Result("", -1, -1, List.of()))
+                        _ -> new DescribeLogs.Result("", -1, -1, List.of()),
+                        world.kernel.transfers()::leaveMetadata)
                 .remove(OTHER);
     }
 

@@ -68,7 +68,8 @@ final class MetadataHandlerTest {
                 new ClusterDirectory(BrokerWorld.SELF, "cluster", world.metadata, world.hosted, world.consensus);
         Peers peers = new Peers(BrokerInfo.RAFT, new Leaderless(), world.metadata::image);
         MetadataLeader leader = new MetadataLeader(BrokerWorld.SELF, world.metadata, peers);
-        TopicCreation creation = new TopicCreation(world.metadata, leader, directory, world.internalTopics);
+        TopicCreation creation =
+                new TopicCreation(world.metadata, leader, world.kernel.barrier(), directory, world.internalTopics);
         TopicLookup lookup = new TopicLookup(
                 world.metadata,
                 world.hosted,

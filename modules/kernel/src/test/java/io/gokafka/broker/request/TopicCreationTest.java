@@ -42,6 +42,7 @@ final class TopicCreationTest {
             TopicCreation creation = new TopicCreation(
                     world.metadata,
                     new MetadataLeader(BrokerWorld.SELF, world.metadata, peers),
+                    world.kernel.barrier(),
                     new ClusterDirectory(BrokerWorld.SELF, "cluster", world.metadata, world.hosted, world.consensus),
                     world.internalTopics);
             RequestException refusal = assertThrows(

@@ -3,6 +3,7 @@ package io.gokafka.simulation.cluster;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.broker.feature.balance.plan.Plan;
 import io.gokafka.simulation.QueueMode;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.kafka.Application;
@@ -15,12 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Makes one lasting fault in a cluster of three or five brokers: a silent host, a broken link, three freezes, or syncs
  * of 2 s. A cut goes in one direction or in both. Producers, transactions, consumers and queue workers must be served
  * during the fault. The bound is 9 s for a cut and 5 s otherwise, and includes the clients' own pauses and timeouts. No
  * stale leader may remain. A sick broker must lose its leadership, and a recovered disk must get its leadership back.
+ * The survivors of a silent host must share its leaders evenly, and {@link AdminChanges} must be visible throughout.
  * The fault leaves each partition its majority.
  *
  * <p>Must be loaded by a {@link io.gokafka.simulation.loader.SimulationLoader}.
@@ -87,22 +90,42 @@ public final class DowntimeRun extends BrokersRun {
         }));
         ClientWaits waits = new ClientWaits(services);
         await(() -> waits.areAllServed() ? Optional.empty() : Optional.of("a client is never served"));
+        AdminChanges changes = new AdminChanges(cluster);
+        changes.checkTopics();
         Thread.sleep(SETTLING);
         List<Machine> others = new ArrayList<>(cluster.machines(Machine.Duty.MEMBER));
         Machine victim = others.remove(cluster.chance().below(others.size()));
         Story.tell(() -> "FAULT at " + victim);
         Faults faults = new Faults(cluster, operator);
-        switch (cluster.chance().below(6)) {
+        int fault = cluster.chance().below(6);
+        Optional<Machine> otherEnd =
+                fault > 2 ? Optional.of(others.remove(cluster.chance().below(others.size()))) : Optional.empty();
+        AtomicBoolean lasts = new AtomicBoolean(true);
+        Thread admin = cluster.operator().start("admin", () -> changes.checkSettings(others, lasts::get));
+        switch (fault) {
             case 0 -> {
                 Runnable end = faults.isolate(List.of(victim), cluster.chance().below(2) == 0);
                 outlast("a silent host", cluster, waits);
+                checkEvenLeaders(cluster, others);
                 end.run();
             }
             case 1 -> freezeRepeatedly(cluster, victim, waits);
             case 2 -> slowDisk(cluster, victim, waits);
-            default -> brokenLink(faults, victim, cluster.any(others), cluster, waits);
+            default -> brokenLink(faults, victim, otherEnd.orElseThrow(), cluster, waits);
         }
         waits.watch("the time after the fault", SETTLING, CALM_BOUND);
+        lasts.set(false);
+        awaitEnd("an admin change does not end", admin);
+    }
+
+    /** With more brokers, the placement of the replicas limits who can take over. The metadata's leader counts too, hence the margin. */
+    private static void checkEvenLeaders(Cluster cluster, List<Machine> survivors) {
+        List<Integer> counts = survivors.stream()
+                .map(each -> new Replicas(cluster).ledBy(each.id()).size())
+                .toList();
+        if (counts.size() == 2 && Math.abs(counts.getFirst() - counts.getLast()) > 2) {
+            throw new Violation("the survivors " + survivors + " lead " + counts + " groups");
+        }
     }
 
     private static void outlast(String fault, Cluster cluster, ClientWaits waits) throws InterruptedException {

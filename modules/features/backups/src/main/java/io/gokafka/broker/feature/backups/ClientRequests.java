@@ -57,7 +57,7 @@ record ClientRequests(
                         hasLevel() ? onLeader(request, client, ANSWER_TIMEOUT, this::describe) : describe());
         router.addBlocking(
                 CreateBackup.class,
-                (request, client) -> onLeader(request, client, ANSWER_TIMEOUT, () -> create(request)));
+                (request, client) -> change(request, client, ANSWER_TIMEOUT, () -> create(request)));
         router.addBlocking(
                 ListBackups.class,
                 (request, _) -> withStore(() -> reading(request.store()).list()));
@@ -68,7 +68,7 @@ record ClientRequests(
             if (request.hasExtendedOptions() || Uploaded.isMeant(request.backup())) {
                 requireStores();
             }
-            return onLeader(
+            return change(
                     request,
                     client,
                     StoreChecks.STORE_TIMEOUT,
@@ -82,13 +82,13 @@ record ClientRequests(
         router.addBlocking(DescribeBackupContent.class, (request, _) -> withStore(() -> content(request)));
         router.addBlocking(
                 CancelRestore.class,
-                (request, client) -> onLeader(request, client, ANSWER_TIMEOUT, () -> {
+                (request, client) -> change(request, client, ANSWER_TIMEOUT, () -> {
                     cluster().change(image -> RestoreDecisions.cancel(image, request.id()));
                     return new CancelRestore.Result();
                 }));
         router.addBlocking(
                 ResumeRetention.class,
-                (request, client) -> onLeader(request, client, ANSWER_TIMEOUT, () -> resume(request)));
+                (request, client) -> change(request, client, ANSWER_TIMEOUT, () -> resume(request)));
     }
 
     private ClusterCaller cluster() {
@@ -195,6 +195,12 @@ record ClientRequests(
             throws InterruptedException {
         requireLevel(FeatureLevel.BACKUPS, "backups");
         return cluster().onLeader(request, client, timeout, _ -> withStore(work));
+    }
+
+    private <R extends Response> R change(Request<R> request, RequestContext client, Duration timeout, Work<R> work)
+            throws InterruptedException {
+        requireLevel(FeatureLevel.BACKUPS, "backups");
+        return cluster().changeOnLeader(request, client, timeout, _ -> withStore(work));
     }
 
     /** The plugin has tried again already, so a client should not. */

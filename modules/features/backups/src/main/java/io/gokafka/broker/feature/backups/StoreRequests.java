@@ -19,7 +19,7 @@ record StoreRequests(ClusterCaller cluster, StoreGuard guard) {
     void addTo(RequestRouter router) {
         router.addBlocking(ClaimStore.class, (request, client) -> {
             cluster.image().level().require(FeatureLevel.STORES, "stores with an identity");
-            return cluster.onLeader(request, client, StoreChecks.STORE_TIMEOUT, _ -> claim());
+            return cluster.changeOnLeader(request, client, StoreChecks.STORE_TIMEOUT, _ -> claim());
         });
     }
 

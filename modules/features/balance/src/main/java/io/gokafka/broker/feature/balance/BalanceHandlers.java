@@ -59,8 +59,8 @@ record BalanceHandlers(Kernel kernel, BalanceJob job) {
     private <Q extends Request<R>, R extends Response> R change(
             Q request, RequestContext client, BiFunction<ClusterImage, Q, List<ClusterRecord>> decision, R done)
             throws InterruptedException {
-        return kernel.leader()
-                .apply(
+        return kernel.barrier()
+                .change(
                         request,
                         () -> kernel.metadata()
                                 .change(image -> decision.apply(image, request))

@@ -17,8 +17,9 @@ import io.gokafka.broker.feature.group.config.GroupConfig;
 import io.gokafka.broker.feature.group.config.GroupConfigRules;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.peer.MetadataLeader;
-import io.gokafka.broker.request.ConfigAlteration;
 import io.gokafka.broker.request.ConfigDescription;
+import io.gokafka.broker.request.Kernel;
+import io.gokafka.broker.request.MetadataBarrier;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.state.FeatureLevel;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 final class GroupConfigHandlers {
     private final MetadataAccess metadata;
     private final MetadataLeader leader;
+    private final MetadataBarrier barrier;
     private final Authorizer authorizer;
     private final OrderingChanges ordering;
     private final Settings settings;
@@ -39,15 +41,11 @@ final class GroupConfigHandlers {
     private final ShareSettings share;
     private final ShareSettings shareDefaults = ShareSettings.defaults();
 
-    GroupConfigHandlers(
-            MetadataAccess metadata,
-            MetadataLeader leader,
-            Authorizer authorizer,
-            OrderingChanges ordering,
-            Settings settings) {
-        this.metadata = metadata;
-        this.leader = leader;
-        this.authorizer = authorizer;
+    GroupConfigHandlers(Kernel kernel, OrderingChanges ordering, Settings settings) {
+        this.metadata = kernel.metadata();
+        this.leader = kernel.leader();
+        this.barrier = kernel.barrier();
+        this.authorizer = kernel.security().authorizer();
         this.ordering = ordering;
         this.settings = settings;
         this.times = ConsumerTimes.from(settings);
@@ -113,12 +111,7 @@ final class GroupConfigHandlers {
         } else {
             ordering.write(owned, ordinary -> store(ordinary, context));
         }
-        if (!request.validateOnly()) {
-            ConfigAlteration.awaitSeen(
-                    metadata,
-                    request.changes(),
-                    image -> Optional.of(image.groupConfigs().getOrDefault(request.group(), Map.of())));
-        }
+        barrier.await(context);
         return new AlterGroupConfig.Result();
     }
 

@@ -123,9 +123,7 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
                 "repeated-offsets", RepeatedOffsets.INTERVAL, () -> repeated.afterTruncations(coordinators.leading())));
         OrderingChanges ordering = new OrderingChanges(
                 kernel.caller(), shares, ConsumerTimes.from(settings), ShareSettings.from(settings));
-        new GroupConfigHandlers(
-                        kernel.metadata(), kernel.leader(), kernel.security().authorizer(), ordering, settings)
-                .addTo(context.requests());
+        new GroupConfigHandlers(kernel, ordering, settings).addTo(context.requests());
         context.find(TransactionOutcomes.class).ifPresent(outcomes -> {
             HangingOffsets offsets = new HangingOffsets(coordinators, outcomes, System::nanoTime);
             context.addJob(Worker.of("hanging-offsets", HANGING_OFFSETS_INTERVAL, offsets::look));

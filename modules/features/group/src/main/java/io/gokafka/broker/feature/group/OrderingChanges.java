@@ -4,7 +4,6 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
-import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +38,6 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
     private static final Change STORE = new Change(STEP, Operation.SET, Optional.of("store"));
     private static final Duration COORDINATOR_WAIT = Duration.ofSeconds(15);
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(8);
-    private static final Duration ONE_TRY = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /** Writes a request in the ordinary way. If the request turns out to change the mode, writes the request through the group's coordinator. */
@@ -86,7 +82,7 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
             try {
                 AlterGroupConfig.Result stored = store(request, RequestContext.LOCAL);
                 if (!request.validateOnly()) {
-                    awaitBrokers(request);
+                    awaitBrokers();
                 }
                 done.complete(stored);
             } catch (InterruptedException | RuntimeException e) {
@@ -105,44 +101,13 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
     }
 
     /** A partition's leader that lacked the change would serve the first worker in the old mode. */
-    private void awaitBrokers(AlterGroupConfig request) throws InterruptedException {
-        Optional<String> mode = request.changes().stream()
-                .filter(change -> change.name().equals(MODE) && change.operation() == Operation.SET)
-                .findFirst()
-                .flatMap(Change::value);
-        Set<BrokerId> behind = new ConcurrentSkipListSet<>();
-        cluster.image().brokers().forEach(broker -> behind.add(broker.id()));
-        var _ = ClusterCaller.retry(SEEN_WITHIN, PAUSE, Set.of(ErrorCode.INDETERMINATE), _ -> {
-            ClusterCaller.forEach(behind, broker -> {
-                if (!cluster.kernel().directory().isReachable(broker) || knows(broker, request.group(), mode)) {
-                    behind.remove(broker);
-                }
-            });
-            if (!behind.isEmpty()) {
-                throw new RequestException(
-                        ErrorCode.INDETERMINATE,
-                        MODE + " is stored, but the brokers " + behind
-                                + " have not confirmed the new mode: check them by 'gokafka status' before you start workers");
-            }
-            return true;
-        });
-    }
-
-    /** An empty mode stands for a group without the setting. */
-    private boolean knows(BrokerId broker, String group, Optional<String> mode) throws InterruptedException {
-        try {
-            return cluster
-                    .ask(broker, new DescribeConfig(new DescribeConfig.Resource.Group(group)), ONE_TRY)
-                    .entries()
-                    .stream()
-                    .filter(entry -> entry.name().equals(MODE) && entry.source() == DescribeConfig.Source.GROUP)
-                    .findFirst()
-                    .flatMap(DescribeConfig.Entry::value)
-                    .map(String::strip)
-                    .equals(mode.map(String::strip));
-        } catch (RequestException e) {
-            // A broker that is starting or stopping serves no worker, and reads the metadata before it serves.
-            return e.code() == ErrorCode.UNAVAILABLE;
+    private void awaitBrokers() throws InterruptedException {
+        Set<BrokerId> behind = cluster.kernel().barrier().confirm();
+        if (!behind.isEmpty()) {
+            throw new RequestException(
+                    ErrorCode.INDETERMINATE,
+                    MODE + " is stored, but the brokers " + behind
+                            + " have not confirmed the new mode: check them by 'gokafka status' before you start workers");
         }
     }
 

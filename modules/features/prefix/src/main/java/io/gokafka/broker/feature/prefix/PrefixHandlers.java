@@ -4,7 +4,6 @@ import io.gokafka.api.request.AlterPrefixLimits;
 import io.gokafka.api.request.CheckPrefixLimits;
 import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Operation;
@@ -15,9 +14,7 @@ import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.RequestRouter;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +22,6 @@ import java.util.Optional;
 
 /** Answers the requests about the limits of prefixes. Safe for use by several threads. */
 record PrefixHandlers(Kernel kernel, PrefixReport report) {
-    private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
     /** Bounds the memory and the time of one check. No cluster holds so many partitions. */
     private static final int MOST_CHECKED_PARTITIONS = 1_000_000;
@@ -39,27 +35,16 @@ record PrefixHandlers(Kernel kernel, PrefixReport report) {
                         !kernel.security().ports().rights().isDenied(client, Right.topic(Operation.DESCRIBE, topic)))));
     }
 
-    /** Waits until this broker knows the change, so that the client's next request sees the change. */
     private AlterPrefixLimits.Result alter(AlterPrefixLimits request, RequestContext client)
             throws InterruptedException {
         MetadataAccess metadata = kernel.metadata();
         PrefixDecisions.requireLevel(metadata.image()); // a leader of an earlier version could not name the remedy
-        AlterPrefixLimits.Result done = kernel.leader()
-                .apply(
+        return kernel.barrier()
+                .change(
                         request,
                         () -> metadata.change(image -> PrefixDecisions.alter(image, request))
                                 .thenApply(_ -> new AlterPrefixLimits.Result()),
                         client);
-        metadata.await(
-                image -> request.validateOnly()
-                        || isApplied(Prefixes.of(image).get(request.prefix()).limits(), request),
-                SEEN_WITHIN);
-        return done;
-    }
-
-    private static boolean isApplied(Map<PrefixLimit, Long> limits, AlterPrefixLimits request) {
-        return limits.entrySet().containsAll(request.set().entrySet())
-                && Collections.disjoint(limits.keySet(), request.remove());
     }
 
     private CheckPrefixLimits.Result check(CheckPrefixLimits request) {

@@ -63,7 +63,6 @@ final class QueueStallTest extends QueueFixture {
 
     private void addPartition() {
         ask(new CreatePartitions(TOPIC, 2, List.of(), false));
-        world.awaitBegun(TOPIC, 1);
     }
 
     private void joinBoth() {

@@ -33,7 +33,7 @@ record TieringRequests(ClusterCaller cluster, TierStore store, TieringReports re
                         : reports.everywhere(request, DESCRIBE_TIMEOUT));
         router.addBlocking(ResumeTierDeletion.class, (request, client) -> {
             cluster.image().level().require(FeatureLevel.TIERING, "tiered topics");
-            return cluster.onLeader(request, client, RESUME_TIMEOUT, _ -> withStore(_ -> sweeps.resume()));
+            return cluster.changeOnLeader(request, client, RESUME_TIMEOUT, _ -> withStore(_ -> sweeps.resume()));
         });
         router.addBlocking(
                 FindUnlistedObjects.class,

@@ -23,6 +23,12 @@ interface LeaderWork<R> {
         return kernel.leader().apply(request, () -> CompletableFuture.completedFuture(uninterrupted(work)), client);
     }
 
+    /** The same for work that changes the metadata. Returns when all healthy brokers act on the change. */
+    static <R extends Response> R change(Kernel kernel, Request<R> request, RequestContext client, LeaderWork<R> work)
+            throws InterruptedException {
+        return kernel.barrier().change(request, () -> CompletableFuture.completedFuture(uninterrupted(work)), client);
+    }
+
     private static <R> R uninterrupted(LeaderWork<R> work) {
         try {
             return work.run();

@@ -64,7 +64,7 @@ record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderSurvey survey) {
             RequestRouter router, Class<Q> kind, Function<Q, LeaderWork<R>> work) {
         router.addBlocking(kind, (request, client) -> {
             LinkDecisions.requireLevel(cluster.image());
-            return LeaderWork.apply(cluster.kernel(), request, client, work.apply(request));
+            return LeaderWork.change(cluster.kernel(), request, client, work.apply(request));
         });
     }
 

@@ -69,7 +69,7 @@ final class SourceRequests {
             throw LinkErrors.invalid("the link is not created. "
                     + String.join(" ", created.plan().obstacles()));
         }
-        var _ = LeaderWork.apply(kernel, request, client, () -> {
+        var _ = LeaderWork.change(kernel, request, client, () -> {
             LinkSet link = new LinkSet(
                     UUID.randomUUID(),
                     request.name(),
@@ -90,7 +90,7 @@ final class SourceRequests {
             // A request that is passed on to the leader has too little time to learn why a source is silent.
             var _ = read(completed(request), SourceRequests::clusterId);
         }
-        return LeaderWork.apply(kernel, request, client, () -> {
+        return LeaderWork.change(kernel, request, client, () -> {
             var _ = LinkDecisions.known(cluster.image(), request.name());
             Optional<LinkSource> source =
                     request.source().isPresent() ? Optional.of(store(completed(request))) : Optional.empty();

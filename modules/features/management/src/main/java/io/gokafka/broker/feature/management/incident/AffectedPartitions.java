@@ -5,6 +5,7 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.Metadata;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +33,11 @@ final class AffectedPartitions {
 
     int count() {
         return count;
+    }
+
+    /** The brokers whose replicas are missing. */
+    Set<BrokerId> missing() {
+        return missing.brokers();
     }
 
     /** Such as {@code orders-0, orders-1, orders-2 and others; replicas are missing on node3 (40)}. The users' topics come first. */

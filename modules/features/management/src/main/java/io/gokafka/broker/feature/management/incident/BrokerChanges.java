@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Logs the brokers that join, leave, become unreachable and return. All times are of {@link System#nanoTime}. For one thread. */
+/** Logs the brokers that join, leave, shut down, become unreachable and return. All times are of {@link System#nanoTime}. For one thread. */
 final class BrokerChanges {
     /** Brokers that start together, and a broker that joins, need a moment to connect. */
     private static final Duration TO_CONNECT = Duration.ofSeconds(10);
+
+    /** After a clean shutdown, a broker has this long to return, and again to catch up, before that is worth a warning. */
+    static final Duration TO_RESTART = Duration.ofMinutes(5);
 
     private sealed interface State {}
 
@@ -21,20 +24,34 @@ final class BrokerChanges {
 
     private record Reached() implements State {}
 
+    private record Stopped(long since) implements State {}
+
     private record Lost(long since) implements State {}
 
     private final BiConsumer<Level, String> log;
     private final Map<BrokerId, State> states = new HashMap<>();
+    private final Map<BrokerId, Long> restartedAt = new HashMap<>();
 
     BrokerChanges(BiConsumer<Level, String> log) {
         this.log = log;
     }
 
-    /** Returns how many members have become unreachable. */
+    void started(BrokerId broker, long now) {
+        restartedAt.put(broker, now);
+    }
+
+    /** Whether a broker is down, or may still be catching up, because of a planned restart. */
+    boolean isRestarting(BrokerId broker, long now) {
+        Long since = states.get(broker) instanceof Reached ? restartedAt.get(broker) : null;
+        return states.get(broker) instanceof Stopped || (since != null && now - since < TO_RESTART.toNanos());
+    }
+
+    /** Returns how many members have become unreachable, whether planned or not. */
     int observe(Observation cluster, long now) {
         followMembers(cluster.members(), now);
         List<BrokerId> lost = new ArrayList<>();
         List<BrokerId> back = new ArrayList<>();
+        int gone = 0;
         long longest = 0;
         for (BrokerId member : cluster.members()) {
             State before = states.get(member);
@@ -43,7 +60,22 @@ final class BrokerChanges {
                 if (before instanceof Lost(long since)) {
                     back.add(member);
                     longest = Math.max(longest, now - since);
+                    restartedAt.remove(member);
+                } else if (before instanceof Stopped(long since)) {
+                    back.add(member);
+                    longest = Math.max(longest, now - since);
+                    started(member, now);
                 }
+            } else if (before instanceof Reached && cluster.stopping().contains(member)) {
+                states.put(member, new Stopped(now));
+                log.accept(Level.INFO, "broker " + member + " has shut down cleanly");
+                gone++;
+            } else if (before instanceof Stopped(long since) && now - since >= TO_RESTART.toNanos()) {
+                states.put(member, new Lost(since));
+                log.accept(
+                        Level.WARNING,
+                        "broker " + member + " shut down " + IncidentText.time(TO_RESTART)
+                                + " ago and has not returned");
             } else if (before instanceof Reached) {
                 states.put(member, new Lost(now));
                 lost.add(member);
@@ -63,7 +95,7 @@ final class BrokerChanges {
             String after = (back.size() == 1 ? "" : "up to ") + IncidentText.time(Duration.ofNanos(longest));
             log.accept(Level.INFO, IncidentText.brokersAre(back) + " reachable again after " + after + reached);
         }
-        return lost.size();
+        return gone + lost.size();
     }
 
     private void followMembers(List<BrokerId> members, long now) {
@@ -72,6 +104,7 @@ final class BrokerChanges {
                 states.keySet().stream().filter(id -> !members.contains(id)).toList();
         for (BrokerId broker : removed) {
             states.remove(broker);
+            restartedAt.remove(broker);
             log.accept(Level.INFO, "broker " + broker + " was removed from the cluster");
         }
         for (BrokerId broker : members) {

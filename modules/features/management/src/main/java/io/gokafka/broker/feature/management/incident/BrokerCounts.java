@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A count for each broker, which is printed with the highest counts first. For one thread. */
@@ -18,6 +19,10 @@ final class BrokerCounts {
 
     void addAll(BrokerCounts other) {
         other.counts.forEach((broker, count) -> counts.merge(broker, count, Integer::sum));
+    }
+
+    Set<BrokerId> brokers() {
+        return counts.keySet();
     }
 
     int total() {

@@ -39,6 +39,11 @@ final class IncidentLog {
         underReplicated(cluster.partitions(), now);
     }
 
+    /** This broker has just started, and is expected to be behind for a while. */
+    void started(BrokerId self, long now) {
+        brokers.started(self, now);
+    }
+
     /** How often a member has become unreachable. */
     long brokersLost() {
         return brokersLost.get();
@@ -100,8 +105,13 @@ final class IncidentLog {
         }
         switch (underReplicated.observe(count, now)) {
             case NONE -> {}
-            case STATE ->
-                log.accept(Level.WARNING, state(partitions.underReplicated(), partitions, "under-replicated"));
+            case STATE -> {
+                boolean isPlanned = partitions.underReplicated().missing().stream()
+                        .allMatch(broker -> brokers.isRestarting(broker, now));
+                log.accept(
+                        isPlanned ? Level.INFO : Level.WARNING,
+                        state(partitions.underReplicated(), partitions, "under-replicated"));
+            }
             case END -> log.accept(Level.INFO, "no partition is under-replicated any more" + summary(underReplicated));
         }
     }

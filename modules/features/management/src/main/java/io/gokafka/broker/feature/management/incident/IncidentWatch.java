@@ -62,6 +62,9 @@ public final class IncidentWatch {
             return; // a starting broker logs what it waits for, and its metadata may be old
         }
         long now = System.nanoTime();
+        if (last == null) {
+            log.started(kernel.self(), now);
+        }
         List<BrokerInfo> brokers = kernel.directory().brokers();
         Set<BrokerId> reachable =
                 brokers.stream().filter(BrokerInfo::alive).map(BrokerInfo::id).collect(Collectors.toSet());
@@ -69,6 +72,7 @@ public final class IncidentWatch {
                 new Observation(
                         brokers.stream().map(BrokerInfo::id).toList(),
                         reachable,
+                        kernel.directory().stopping(),
                         kernel.metadata().leader().filter(reachable::contains),
                         kernel.metadata().voters(),
                         partitions(reachable, now)),

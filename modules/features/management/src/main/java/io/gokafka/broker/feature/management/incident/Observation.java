@@ -10,12 +10,14 @@ import java.util.Set;
  *
  * @param members all brokers of the cluster
  * @param reachable the members that this broker reaches, itself included
+ * @param stopping the members that have announced a clean shutdown
  * @param metadataLeader the leader of the metadata, if this broker knows and reaches one
  * @param metadataVoters the brokers that vote on the metadata
  */
 record Observation(
         List<BrokerId> members,
         Set<BrokerId> reachable,
+        Set<BrokerId> stopping,
         Optional<BrokerId> metadataLeader,
         List<BrokerId> metadataVoters,
         PartitionCensus.Result partitions) {}

@@ -31,6 +31,7 @@ final class IncidentLogTest {
     private final PartitionCensus census = new PartitionCensus();
     private final List<BrokerId> members = new ArrayList<>(ALL);
     private final Set<BrokerId> reachable = new HashSet<>(ALL);
+    private final Set<BrokerId> stopping = new HashSet<>();
     private int partitions = 6;
     private boolean hasLeaders = true;
     private boolean wereLed = true;
@@ -56,6 +57,19 @@ final class IncidentLogTest {
                 "INFO 3333 changes of partition leaders: from a (3333) to c (3333)",
                 "INFO no partition is under-replicated any more, after 40 s with up to 10000 partitions");
         assertEquals(1, log.brokersLost());
+    }
+
+    @Test
+    void aPlannedRestartCausesNoWarningUnlessTheBrokerStaysAway() {
+        pass(1);
+        stopping.add(C);
+        reachable.remove(C);
+
+        List<String> restart = pass(60);
+
+        assertEquals("INFO broker c has shut down cleanly", restart.getFirst());
+        assertTrue(restart.getLast().startsWith("INFO 6 of 6 partitions are under-replicated"), restart::toString);
+        assertLogs(300, "WARNING broker c shut down 5 min ago and has not returned");
     }
 
     @Test
@@ -150,7 +164,7 @@ final class IncidentLogTest {
         Optional<BrokerId> metadataLeader = Optional.of(A).filter(_ -> reachable.size() > 1);
         PartitionCensus.Result counted = census.count(List.of(topic()), (_, _) -> wereLed);
         for (int second = 0; second < seconds; second++) {
-            log.observe(new Observation(members, reachable, metadataLeader, ALL, counted), now);
+            log.observe(new Observation(members, reachable, stopping, metadataLeader, ALL, counted), now);
             counted = counted.unchanged();
             now += Duration.ofSeconds(1).toNanos();
         }

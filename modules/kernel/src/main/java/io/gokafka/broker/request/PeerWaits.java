@@ -1,0 +1,89 @@
+package io.gokafka.broker.request;
+
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Decides which brokers a {@link MetadataBarrier} waits for. A broker that responds slowly delays one change. It is then left out, and probed in
+ * the background until it responds quickly again and is no longer suspect.
+ *
+ * <p>Threading: safe for use by several threads; blocks. Each request has a virtual thread.
+ */
+final class PeerWaits {
+    /** As long as the default failure timeout, after which a silent broker counts as dead anyway. */
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    static final Duration SLOW = Duration.ofMillis(500);
+    private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
+
+    /** Asks a broker to catch up, and returns whether it has. Throws {@link RequestException} when there is no response. */
+    interface Question {
+        boolean ask(BrokerId broker, Duration timeout) throws InterruptedException;
+    }
+
+    private final Predicate<BrokerId> isAlive;
+    private final Predicate<BrokerId> isSuspect;
+    private final LongSupplier nanos;
+    private final Set<BrokerId> lagging = ConcurrentHashMap.newKeySet();
+
+    PeerWaits(Predicate<BrokerId> isAlive, Predicate<BrokerId> isSuspect, LongSupplier nanos) {
+        this.isAlive = isAlive;
+        this.isSuspect = isSuspect;
+        this.nanos = nanos;
+    }
+
+    /** @param probe asks a lagging broker for whatever is committed at that moment */
+    void awaitHealthy(List<BrokerId> brokers, Question question, Question probe) throws InterruptedException {
+        ClusterCaller.forEach(brokers, broker -> {
+            if (!lagging.contains(broker) && isSlow(broker, question) && lagging.add(broker)) {
+                Thread.ofVirtual().name("lagging-" + broker).start(() -> probe(broker, probe));
+            }
+        });
+    }
+
+    /** Waits for lagging brokers too, and returns the brokers that may serve clients without having caught up. */
+    Set<BrokerId> awaitAll(List<BrokerId> brokers, Question question, Duration timeout) throws InterruptedException {
+        Set<BrokerId> behind = new ConcurrentSkipListSet<>(brokers);
+        ClusterCaller.forEach(brokers, broker -> {
+            if (catchesUp(broker, question, timeout)) {
+                behind.remove(broker);
+            }
+        });
+        return behind;
+    }
+
+    private void probe(BrokerId broker, Question probe) {
+        try {
+            while (isAlive.test(broker) && (isSuspect.test(broker) || isSlow(broker, probe))) {
+                Thread.sleep(PROBE_PAUSE);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            lagging.remove(broker);
+        }
+    }
+
+    private boolean isSlow(BrokerId broker, Question question) throws InterruptedException {
+        long start = nanos.getAsLong();
+        var _ = catchesUp(broker, question, TIMEOUT);
+        return nanos.getAsLong() - start >= SLOW.toNanos();
+    }
+
+    /** A broker that is down, starting or stopping serves no clients, and reads the metadata before it does. */
+    private boolean catchesUp(BrokerId broker, Question question, Duration timeout) throws InterruptedException {
+        try {
+            return !isAlive.test(broker) || question.ask(broker, timeout);
+        } catch (RequestException e) {
+            return e.code() == ErrorCode.UNAVAILABLE || !isAlive.test(broker);
+        }
+    }
+}
