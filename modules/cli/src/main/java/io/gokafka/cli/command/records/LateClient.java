@@ -1,15 +1,24 @@
 package io.gokafka.cli.command.records;
 
+import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.client.Producer;
+import io.gokafka.client.ProducerConfig;
 import io.gokafka.client.SchemaCodec;
 import io.gokafka.client.Schemas;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client that connects at its first use, so that a command finds the faults of its input without a cluster. For one thread. */
 final class LateClient implements AutoCloseable {
+    /** Longer than an election of the metadata's leader. */
+    private static final Duration PRODUCER_ID_TIMEOUT = Duration.ofSeconds(8);
+
     private final ConnectionOptions connection;
     private final Invocation invocation;
     private final Duration usualTimeout;
@@ -27,6 +36,19 @@ final class LateClient implements AutoCloseable {
             client = connection.connect(invocation, usualTimeout);
         }
         return client;
+    }
+
+    /** A producer would wait for its id until its delivery timeout, so a cluster that cannot give one is reported first. */
+    Producer producer(ProducerConfig config) {
+        if (config.acks() != Acks.NONE
+                && get().ask(new Metadata(List.of(), false, false))
+                        .metadataLeader()
+                        .isEmpty()) {
+            try (GokafkaClient impatient = connection.connect(invocation, PRODUCER_ID_TIMEOUT)) {
+                var _ = impatient.ask(new InitProducer());
+            }
+        }
+        return get().producer(config);
     }
 
     Schemas schemas() {

@@ -145,7 +145,7 @@ public final class ProduceCommand extends ClientCommand {
                             "warning: all lines have the same key, so each line replaces the schedule of the line before");
         }
         ProducerConfig config = producerConfig();
-        try (Producer producer = client.get().producer(config)) {
+        try (Producer producer = client.producer(config)) {
             checkPartition(client.get(), maker.target());
             lines.run(producer);
         }
@@ -232,7 +232,7 @@ public final class ProduceCommand extends ClientCommand {
     private void produceOne(LateClient client, ProducerRecord record, Invocation invocation) throws Exception {
         schedule.checkTopic(client.get(), record.topic());
         ProducerConfig config = producerConfig();
-        try (Producer producer = client.get().producer(config)) {
+        try (Producer producer = client.producer(config)) {
             tell(producer.send(record).get(), invocation);
         }
     }

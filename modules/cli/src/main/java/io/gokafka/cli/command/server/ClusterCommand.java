@@ -18,14 +18,12 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.local.LocalCluster;
 import io.gokafka.cli.local.Node;
 import io.gokafka.cli.local.Ports;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.ManifestReader;
-import io.gokafka.cli.text.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +141,8 @@ public final class ClusterCommand implements Command {
             }
             boolean isSafe = brokers > 2 && common.get(TopicKeys.DEFAULT_REPLICATION_FACTOR) > 2;
             String scheme = common.get(SecurityKeys.MODE) == SecurityMode.REQUIRED ? "https://" : "http://";
-            tell(invocation.out(), launcher, nodes, cluster.pids(), isSafe, scheme);
+            new ClusterBanner(launcher, nodes, cluster.pids(), scheme)
+                    .print(invocation, login(invocation.terminal(), common), isSafe);
             cluster.awaitEnd();
         } finally {
             cluster.stop();
@@ -249,49 +248,5 @@ public final class ClusterCommand implements Command {
                 .home()
                 .filter(home -> Files.isDirectory(home.resolve("plugins/objects-file")))
                 .isPresent();
-    }
-
-    private static void tell(
-            Output out, Path launcher, List<Node> nodes, List<Long> pids, boolean isSafe, String scheme) {
-        Table table =
-                Table.of("BROKER", "CLIENTS", "KAFKA CLIENTS", "BROKERS", "HEALTH", "PID", "DATA", "SCHEMA REGISTRY");
-        IntStream.range(0, nodes.size())
-                .forEach(i -> table.row(
-                        nodes.get(i).id(),
-                        nodes.get(i).grpc(),
-                        nodes.get(i).kafka().map(HostPort::toString).orElse("-"),
-                        nodes.get(i).raft(),
-                        "http://" + nodes.get(i).http() + "/health/ready",
-                        pids.get(i),
-                        nodes.get(i).dataDirectory(),
-                        nodes.get(i).registry().map(address -> scheme + address).orElse("-")));
-        String gokafka = shown(launcher);
-        String first = "localhost:" + nodes.getFirst().grpc().port();
-        out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"
-                + table.render() + "\nThe console: " + scheme + nodes.getFirst().http() + "/\n"
-                + "\nNow, in another terminal:\n\n"
-                + "  " + gokafka + " produce " + first + " greetings 0 \"first message\"\n"
-                + "  " + gokafka + " consume " + first + " greetings 0\n"
-                + "  " + gokafka + " brokers list --bootstrap-server " + first + "\n"
-                + (isSafe ? trial(pids) : "")
-                + (nodes.size() == 2 ? "\nWriting needs both brokers. Of three (--brokers 3), any one may fail.\n" : "")
-                + "\nCtrl-C stops all brokers; the same command starts them again with their"
-                + " data.\n\n");
-        out.flush();
-    }
-
-    /** Every record has three replicas then, of which any two are enough. */
-    private static String trial(List<Long> pids) {
-        return "  kill -9 " + pids.getFirst() + "    and repeat these commands: they go on through the other brokers\n";
-    }
-
-    /** Relative to here if that is shorter, and quoted if a shell would split it. */
-    private static String shown(Path launcher) {
-        String here = Path.of("")
-                .toAbsolutePath()
-                .relativize(launcher.toAbsolutePath())
-                .toString();
-        String shorter = here.length() < launcher.toString().length() ? here : launcher.toString();
-        return shorter.matches("[A-Za-z0-9._/@+-]+") ? shorter : "'" + shorter + "'";
     }
 }

@@ -1,0 +1,98 @@
+package io.gokafka.cli.command.server;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.io.Output;
+import io.gokafka.cli.local.Node;
+import io.gokafka.cli.text.Table;
+import io.gokafka.client.GokafkaClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What {@code gokafka cluster} prints once its brokers are ready. */
+record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String scheme) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** @param isSafe whether the settings give each record three replicas */
+    void print(Invocation invocation, Optional<Path> login, boolean isSafe) {
+        Optional<List<String>> absent = absentMembers(login, invocation);
+        print(invocation.out(), isSafe && absent.isPresent(), absent.orElse(List.of()));
+    }
+
+    private void print(Output out, boolean isSafe, List<String> absent) {
+        Table table =
+                Table.of("BROKER", "CLIENTS", "KAFKA CLIENTS", "BROKERS", "HEALTH", "PID", "DATA", "SCHEMA REGISTRY");
+        IntStream.range(0, nodes.size())
+                .forEach(i -> table.row(
+                        nodes.get(i).id(),
+                        nodes.get(i).grpc(),
+                        nodes.get(i).kafka().map(HostPort::toString).orElse("-"),
+                        nodes.get(i).raft(),
+                        "http://" + nodes.get(i).http() + "/health/ready",
+                        pids.get(i),
+                        nodes.get(i).dataDirectory(),
+                        nodes.get(i).registry().map(address -> scheme + address).orElse("-")));
+        String gokafka = shown(launcher);
+        String first = "localhost:" + nodes.getFirst().grpc().port();
+        out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"
+                + table.render() + warning(absent, gokafka, first) + "\nThe console: " + scheme
+                + nodes.getFirst().http() + "/\n"
+                + "\nNow, in another terminal:\n\n"
+                + "  " + gokafka + " produce " + first + " greetings 0 \"first message\"\n"
+                + "  " + gokafka + " consume " + first + " greetings 0\n"
+                + "  " + gokafka + " brokers list --bootstrap-server " + first + "\n"
+                + (isSafe && absent.isEmpty() ? trial(pids) : "")
+                + (nodes.size() == 2 ? "\nWriting needs both brokers. Of three (--brokers 3), any one may fail.\n" : "")
+                + "\nCtrl-C stops all brokers; the same command starts them again with their"
+                + " data.\n\n");
+        out.flush();
+    }
+
+    private static String warning(List<String> absent, String gokafka, String bootstrap) {
+        if (absent.isEmpty()) {
+            return "";
+        }
+        return "\nThe cluster also has " + (absent.size() == 1 ? "a member that is" : "members that are")
+                + " not running: " + String.join(", ", absent)
+                + ".\nStopping another broker can take partitions offline. Start what is missing, or remove it:\n\n"
+                + absent.stream()
+                        .map(id -> "  " + gokafka + " brokers remove " + id + " --bootstrap-server " + bootstrap + "\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** The members that this command has not started, and that are down. They may have joined during an earlier run. Empty if unknown. */
+    private Optional<List<String>> absentMembers(Optional<Path> login, Invocation invocation) {
+        ConnectionOptions connection = new ConnectionOptions();
+        login.ifPresent(connection::properties);
+        connection.bootstrap(nodes.getFirst().grpc().toString());
+        try (GokafkaClient client = connection.connect(invocation, TIMEOUT)) {
+            return Optional.of(client.brokers().list().stream()
+                    .filter(member -> !member.alive())
+                    .map(member -> member.id().value())
+                    .filter(id -> nodes.stream().noneMatch(node -> node.id().equals(id)))
+                    .toList());
+        } catch (RuntimeException _) {
+            return Optional.empty(); // the brokers run all the same, for example with a login that this command lacks
+        }
+    }
+
+    /** Every record has three replicas then, of which any two are enough. */
+    private static String trial(List<Long> pids) {
+        return "  kill -9 " + pids.getFirst() + "    and repeat these commands: they go on through the other brokers\n";
+    }
+
+    /** Relative to here if that is shorter, and quoted if a shell would split it. */
+    private static String shown(Path launcher) {
+        String here = Path.of("")
+                .toAbsolutePath()
+                .relativize(launcher.toAbsolutePath())
+                .toString();
+        String shorter = here.length() < launcher.toString().length() ? here : launcher.toString();
+        return shorter.matches("[A-Za-z0-9._/@+-]+") ? shorter : "'" + shorter + "'";
+    }
+}
