@@ -75,13 +75,13 @@ public record RaftSettings(
                     prefix + "rebalance-leaders",
                     true,
                     "Whether leadership returns to a partition's preferred replica once that replica has caught up,"
-                            + " like Kafka's auto.leader.rebalance.enable.");
+                            + " like Kafka's auto.leader.rebalance.enable. Also whether the survivors of a failed broker even out its partitions.");
             rebalanceDelay = ConfigKey.duration(
                     prefix + "rebalance-delay",
                     "5s",
                     Duration.ofMillis(100),
                     Duration.ofHours(1),
-                    "How long the preferred replica must be available before leadership returns to it.");
+                    "How long the preferred replica must be available before leadership returns to it, or absent before the survivors even out its partitions.");
             catchUpTimeout = ConfigKey.duration(
                     prefix + "catch-up-timeout",
                     "5m",
