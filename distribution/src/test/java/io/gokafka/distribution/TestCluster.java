@@ -36,7 +36,6 @@ public final class TestCluster implements AutoCloseable {
 
     private final List<BrokerNode> nodes = new ArrayList<>();
     private final Path directory;
-    private final Timing timing;
     private final List<String> settings;
     private Optional<Path> login = Optional.empty();
 
@@ -47,7 +46,6 @@ public final class TestCluster implements AutoCloseable {
 
     public TestCluster(Path directory, Timing timing, String... settings) {
         this.directory = directory;
-        this.timing = timing;
         this.settings =
                 Stream.concat(timing.settings().stream(), Stream.of(settings)).toList();
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /** Which replicas a broker opens and deletes. */
 final class PartitionHostTest extends HostFixture {
     private void moveToOther(String topic) {
-        Await.result(world.send(new ReassignPartition(topic, 0, Optional.of(List.of(OTHER)))));
+        world.result(world.send(new ReassignPartition(topic, 0, Optional.of(List.of(OTHER)))));
     }
 
     @Test
@@ -75,7 +75,7 @@ final class PartitionHostTest extends HostFixture {
 
     private FakeGroup ledWithOther() {
         createReplicated("orders");
-        Await.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
+        world.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
         FakeGroup group = world.group("orders", 0);
         world.until("this broker is preferred", () -> group.status().voters().equals(List.of(BrokerWorld.SELF, OTHER)));
         group.matched(OTHER, group.status().commitIndex());

@@ -116,7 +116,7 @@ final class ReplicaRepairTest extends HostFixture {
         world.createTopic("orders", 1);
         world.produce("orders", 0, plain("a"));
         world.join(OTHER);
-        Await.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
+        world.result(world.send(new ReassignPartition("orders", 0, Optional.of(List.of(BrokerWorld.SELF, OTHER)))));
         Replica found = replica("orders");
         found.fail(new CorruptLogException("entry 2 is damaged"));
         world.settle();

@@ -70,7 +70,7 @@ final class AssignmentTest {
     void aMoveIsCompleteWhenThePartitionsLeaderSaysWhoVotes() {
         world.createTopic("t", 1);
         joinOther();
-        Await.result(world.send(new ReassignPartition("t", 0, Optional.of(List.of(SELF, OTHER)))));
+        world.result(world.send(new ReassignPartition("t", 0, Optional.of(List.of(SELF, OTHER)))));
         ListReassignments all = new ListReassignments(Optional.empty());
         assertEquals(1, Await.result(world.sendAsBroker(all)).reassignments().size());
         try (MoveWatch _ = watchMoves()) {
@@ -89,7 +89,7 @@ final class AssignmentTest {
         FakeGroup group = world.group("t", 0);
         group.holdCommits();
         group.lead(); // as with each change of the voters
-        Await.result(world.send(new ReassignPartition("t", 0, Optional.of(List.of(SELF, OTHER)))));
+        world.result(world.send(new ReassignPartition("t", 0, Optional.of(List.of(SELF, OTHER)))));
         world.until("the voters are changed", () -> group.status().voters().contains(OTHER));
 
         try (MoveWatch _ = watchMoves()) {

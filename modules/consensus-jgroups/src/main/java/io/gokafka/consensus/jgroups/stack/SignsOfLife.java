@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threading.</b> Safe for use by several threads. JGroups reads each connection on a thread of its own, which identifies the connection.
  */
 final class SignsOfLife {
+    @SuppressWarnings("ThreadLocalUsage") // a connection's thread ends with the stack that owns this
     private final ThreadLocal<@Nullable Address> speaker = new ThreadLocal<>();
+
     private volatile Consumer<Address> listener = _ -> {};
 
     void onSign(Consumer<Address> heard) {

@@ -160,6 +160,10 @@ public interface BrokerAbilityRules extends HasCluster {
             assertStillLeads(leader(ofStopping), ofStopping);
             return;
         }
+        Consensus peer = world().broker(id(2)).consensus();
+        if (peer.rebalanceDelay().isPresent()) { // such a plugin lets the broker share out the leaders
+            Await.until("the peers know of the stop", () -> peer.stopping().equals(Set.of(id(1))));
+        }
         List<TestReplica> ofUnfit = openPreferringSecond("unfit-0");
         List<TestReplica> control = openPreferringSecond("control-0");
         ofUnfit.forEach(replica -> replica.listener().markUnfit(id(2)));
