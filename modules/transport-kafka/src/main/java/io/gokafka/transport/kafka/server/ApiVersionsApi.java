@@ -83,15 +83,12 @@ final class ApiVersionsApi extends AbstractApi<ApiVersionsRequestData> {
         if ((call.version() >= 3 && !isNamed(request)) || expectsBroker != (request.nodeId() != NO_NODE)) {
             return refusal(Errors.INVALID_REQUEST);
         }
-        if (expectsBroker) {
-            Optional<TopicDirectory.Owner> self = identity.get();
-            if (self.isEmpty()) {
-                return CompletableFuture.failedFuture(
-                        new ConnectionEndException("the broker has not joined its cluster yet"));
-            }
-            if (!self.get().equals(new TopicDirectory.Owner(request.clusterId(), request.nodeId()))) {
-                return refusal(Errors.REBOOTSTRAP_REQUIRED);
-            }
+        // A broker that does not know its identity cannot tell that the client is wrong.
+        if (expectsBroker
+                && identity.get()
+                        .filter(self -> !self.equals(new TopicDirectory.Owner(request.clusterId(), request.nodeId())))
+                        .isPresent()) {
+            return refusal(Errors.REBOOTSTRAP_REQUIRED);
         }
         ApiVersionsResponseData answer = new ApiVersionsResponseData().setApiKeys(versions.duplicate());
         if (call.version() >= 3) { // the first that has a place for them
