@@ -24,6 +24,9 @@ final class PeerWaits {
     static final Duration SLOW = Duration.ofMillis(500);
     private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
 
+    /** About a second of quick answers, so that a broker that stalls again and again does not delay a change each time. */
+    private static final int PROBES_TO_RETURN = 10;
+
     /** Asks a broker to catch up, and returns whether it has. Throws {@link RequestException} when there is no response. */
     interface Question {
         boolean ask(BrokerId broker, Duration timeout) throws InterruptedException;
@@ -62,7 +65,9 @@ final class PeerWaits {
 
     private void probe(BrokerId broker, Question probe) {
         try {
-            while (isAlive.test(broker) && (isSuspect.test(broker) || isSlow(broker, probe))) {
+            int quickAnswers = 0;
+            while (isAlive.test(broker) && quickAnswers < PROBES_TO_RETURN) {
+                quickAnswers = isSuspect.test(broker) || isSlow(broker, probe) ? 0 : quickAnswers + 1;
                 Thread.sleep(PROBE_PAUSE);
             }
         } catch (InterruptedException _) {

@@ -15,6 +15,7 @@ final class QuietLogs {
     private static final List<Logger> LOGGERS = List.of(
             Logger.getLogger("org.jgroups"),
             Logger.getLogger("org.jgroups.protocols.pbcast.GMS"),
+            Logger.getLogger("org.jgroups.protocols.TP"),
             Logger.getLogger("org.jgroups.stack.Configurator"),
             Logger.getLogger(QuietTcp.class.getName()));
 
@@ -42,7 +43,8 @@ final class QuietLogs {
     }
 
     private static boolean isWorthIt(LogRecord line) {
-        String message = String.valueOf(line.getMessage());
+        String message = line.getMessage()
+                + (line.getThrown() == null ? "" : ": " + line.getThrown().getMessage());
         return NORMAL.stream().noneMatch(message::contains);
     }
 }
