@@ -110,6 +110,14 @@ public interface Storage extends AutoCloseable {
      */
     default void watchDisk(BooleanSupplier isFull) {}
 
+    /**
+     * How many bytes of the disk's free space the storage needs for its own work, such as the rest of an index rebuild. The broker does not
+     * count them as free, so producers cannot take them. 0 by default. Never waits or throws, and may be called by any thread.
+     */
+    default long heldBackBytes() {
+        return 0;
+    }
+
     /** A cheaper way to look for damage than reading log by log. By default there is none. */
     default Optional<StorageScrub> scrub() {
         return Optional.empty();

@@ -8,6 +8,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Knows whether there is space on a disk. With less than a reserve, leaders take no more records, with less than half of it followers
@@ -38,6 +39,22 @@ public final class DiskSpace implements FreeSpace {
 
         /** What the disk has in all. */
         long total() throws IOException;
+
+        /** This probe, without the bytes that are needed for something else. */
+        default Probe without(LongSupplier heldBack) {
+            Probe whole = this;
+            return new Probe() {
+                @Override
+                public long usable() throws IOException {
+                    return Math.max(0, whole.usable() - heldBack.getAsLong());
+                }
+
+                @Override
+                public long total() throws IOException {
+                    return whole.total();
+                }
+            };
+        }
 
         /** That of the disk that a directory is on. */
         static Probe of(Path directory) {

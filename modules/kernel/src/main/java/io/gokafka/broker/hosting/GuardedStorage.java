@@ -141,6 +141,11 @@ public record GuardedStorage(Storage storage, CutRecords cut, SlowWrites writes,
     }
 
     @Override
+    public long heldBackBytes() {
+        return storage.heldBackBytes();
+    }
+
+    @Override
     public void watchDisk(BooleanSupplier isFull) {
         storage.watchDisk(isFull);
     }

@@ -27,8 +27,10 @@ record BrokerDisk(
         GuardedStorage storage =
                 new GuardedStorage(unguarded, cut, writes, base.config().durability());
         Repairs repairs = new Repairs(storage, BrokerClock.steady(), storage::keepEnd);
-        DiskSpace space =
-                new DiskSpace(folder.toString(), DiskSpace.Probe.of(folder), base.setting(IntegrityKeys.DISK_RESERVE));
+        DiskSpace space = new DiskSpace(
+                folder.toString(),
+                DiskSpace.Probe.of(folder).without(storage::heldBackBytes),
+                base.setting(IntegrityKeys.DISK_RESERVE));
         storage.watchDisk(() -> !space.hasFreeSpace());
         return new BrokerDisk(storage, space, repairs, setAside, writes);
     }

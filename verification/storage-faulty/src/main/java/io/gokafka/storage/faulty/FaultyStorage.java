@@ -69,6 +69,11 @@ record FaultyStorage(Storage storage, FaultyDisk disk) implements Storage {
     }
 
     @Override
+    public long heldBackBytes() {
+        return storage.heldBackBytes();
+    }
+
+    @Override
     public void watchDisk(BooleanSupplier isFull) {
         storage.watchDisk(isFull);
     }

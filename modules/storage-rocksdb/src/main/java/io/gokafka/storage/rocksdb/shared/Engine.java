@@ -1,6 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.LogId;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.PartitionLog;
@@ -107,6 +108,7 @@ final class Engine implements AutoCloseable {
         FileRewriter rewriter =
                 new FileRewriter(places, logs, writer, salt, options.settings().rewriteRate(), options.watch());
         this.reclaimer = new Reclaimer(shared, rewriter, options);
+        index.relieveBy(new DeadFileSweep(places, shared, logs, writer, salt)::step);
         this.schedule = new ReclaimSchedule(reclaimer, places, writer, checkpoints, health);
     }
 
@@ -130,10 +132,11 @@ final class Engine implements AutoCloseable {
 
     private static StorageException failedOpening(Options options, Exception cause) {
         return new StorageException(
-                "cannot open the shared log in " + options.directory().path() + ": " + cause.getMessage()
+                "cannot open the shared log in " + options.directory().path() + ": "
                         + (isOfSpace(cause)
-                                ? "; free some megabytes outside of the data directory, and start again"
-                                : ""),
+                                ? cause.getMessage()
+                                        + "; free some megabytes outside of the data directory, and start again"
+                                : FileErrors.explain(cause)),
                 cause);
     }
 
@@ -210,6 +213,10 @@ final class Engine implements AutoCloseable {
 
     StorageFigures figures() {
         return options.watch().figures(places.index().unindexedFiles());
+    }
+
+    long heldBackBytes() {
+        return health.isWorking() ? places.index().missingBytes() : 0;
     }
 
     StorageScrub scrub() {

@@ -232,7 +232,16 @@ final class IndexDatabase implements AutoCloseable {
 
     /** The free space that a merge may need. */
     long mergeBytes() {
-        return Math.min(IndexOptions.MAX_MERGE_BYTES, use(() -> rocks.getLongProperty("rocksdb.live-sst-files-size")));
+        return Math.min(IndexOptions.MAX_MERGE_BYTES, storedBytes());
+    }
+
+    long storedBytes() {
+        return use(() -> rocks.getLongProperty("rocksdb.live-sst-files-size"));
+    }
+
+    /** The memory that unflushed changes take, which is more than they will take on disk. */
+    long bufferedBytes() {
+        return use(() -> rocks.getLongProperty("rocksdb.cur-size-all-mem-tables"));
     }
 
     /** Pauses or resumes the merges that RocksDB begins by itself. For one thread at a time. */

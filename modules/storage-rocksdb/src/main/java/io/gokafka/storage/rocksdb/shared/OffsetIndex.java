@@ -62,6 +62,7 @@ final class OffsetIndex implements AutoCloseable {
     private final Health health;
     private final Worker worker;
     private final Worker purges;
+    private final RebuildSpace space;
 
     /** Guards the next four fields, and all changes of the database. Fair, so that a checkpoint gets in between two files of a rebuild. */
     private final ReentrantLock changing = new ReentrantLock(true);
@@ -90,6 +91,7 @@ final class OffsetIndex implements AutoCloseable {
         this.files = files;
         this.health = health;
         this.firstIncompleteFile = firstIncompleteFile;
+        this.space = new RebuildSpace(files.folder(), options.settings());
         this.database = openOrReplace();
         this.worker = new Worker(executor, this::catchUp);
         this.purges = new Worker(executor, this::purge);
@@ -138,6 +140,7 @@ final class OffsetIndex implements AutoCloseable {
             lacking.removeAll(indexed.keySet());
             queueNewestFirst(lacking);
             filesLeft = unindexed.size();
+            space.measured(opened.storedBytes(), unindexed.isEmpty() && !options.isScratch());
         } catch (IOException | RuntimeException e) {
             opened.close();
             throw e;
@@ -194,6 +197,42 @@ final class OffsetIndex implements AutoCloseable {
     /** How many files are still to be read before the database is complete. Never waits. */
     int unindexedFiles() {
         return isComplete ? 0 : Math.max(1, filesLeft);
+    }
+
+    /** About how many bytes a running rebuild has yet to write, otherwise 0. Never waits. */
+    long missingBytes() {
+        return isComplete ? 0 : space.missingBytes();
+    }
+
+    /** Sets what a rebuild does while it has no room for the next file. */
+    void relieveBy(RebuildSpace.Relief relief) {
+        space.relieveBy(relief);
+    }
+
+    /** The files that are indexed or waiting to be, in ascending order. */
+    NavigableSet<Integer> completeFiles() {
+        changing.lock();
+        try {
+            return files.all().headSet(firstIncompleteFile, false);
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /** Deletes a complete file in which nothing is live, also during a rebuild. An indexed file stays if there is no room to record that. */
+    void deleteDead(int file) throws IOException {
+        var _ = change(() -> {
+            if (!isDamaged && unindexed.remove(file)) {
+                filesLeft = unindexed.size();
+                files.retire(List.of(file));
+            } else if (!isDamaged && withDisk(() -> space.makeRoomToFlush(database.bufferedBytes()))) {
+                database.change(List.of(), List.of(file));
+                flush();
+                files.retire(List.of(file));
+            }
+            return true;
+        });
+        files.deleteRetired();
     }
 
     /** Why the database was first replaced, if it was. */
@@ -321,6 +360,9 @@ final class OffsetIndex implements AutoCloseable {
         database.allowMerges(!options.isScratch() && hasFreeBytes(database.mergeBytes()));
         database.flush();
         unflushedBytes = 0;
+        if (!options.isScratch()) {
+            space.measured(database.storedBytes(), isComplete);
+        }
     }
 
     /**
@@ -356,8 +398,16 @@ final class OffsetIndex implements AutoCloseable {
     }
 
     private boolean hasFreeBytes(long bytes) {
+        return withDisk(() -> files.folder().freeBytes() >= bytes);
+    }
+
+    private interface DiskQuestion {
+        boolean ask() throws IOException;
+    }
+
+    private boolean withDisk(DiskQuestion question) {
         try {
-            return files.folder().freeBytes() >= bytes;
+            return question.ask();
         } catch (IOException e) {
             throw new StorageException("cannot find out the free space of " + options.directory(), e);
         }
@@ -425,11 +475,34 @@ final class OffsetIndex implements AutoCloseable {
     /** Indexes one file, and returns whether more is to be done. For the worker, and for tests. */
     boolean catchUp() {
         try {
-            return health.isWorking() && !isComplete && (change(this::indexNextFile) || !isComplete);
-        } catch (RuntimeException | Error e) {
+            if (!health.isWorking() || isComplete) {
+                return false;
+            }
+            if (change(this::lacksRoom)) {
+                space.relieve();
+                return true;
+            }
+            return change(this::indexNextFile) || !isComplete;
+        } catch (IOException | RuntimeException | Error e) {
             var _ = health.fail("cannot index the shared log", e);
             return false;
         }
+    }
+
+    /** The few files that a crash takes out of the index fit in memory, so a start on a full disk does not wait for room. */
+    private boolean lacksRoom() {
+        if (isDamaged || options.isScratch() || unindexed.size() <= filesOfACrash()) {
+            return false;
+        }
+        int next = unindexed.getFirst();
+        if (withDisk(() -> space.makeRoomToIndex(next, 2 * database.bufferedBytes()))) {
+            return false;
+        }
+        // Space is getting short, so flush while that is still possible.
+        if (unflushedBytes > 0 && withDisk(() -> space.makeRoomToFlush(database.bufferedBytes()))) {
+            flush();
+        }
+        return !withDisk(() -> space.makeRoomToIndex(next, database.bufferedBytes()));
     }
 
     private boolean indexNextFile() {

@@ -30,6 +30,7 @@ final class SharedFiles implements AutoCloseable {
     private final ReadChannels channels;
     private final AtomicLong removals = new AtomicLong();
     private final AtomicInteger movedFiles;
+    private final Object deleting = new Object();
 
     /** Guarded by this object, as the next two fields. */
     private final Set<Integer> present;
@@ -103,8 +104,14 @@ final class SharedFiles implements AutoCloseable {
         retired.addAll(replaced);
     }
 
-    /** Deletes the retired files that nobody reads. For one thread. */
+    /** Deletes the retired files that nobody reads. */
     void deleteRetired() throws IOException {
+        synchronized (deleting) {
+            deleteUnusedRetired();
+        }
+    }
+
+    private void deleteUnusedRetired() throws IOException {
         List<Integer> unused = unusedRetired();
         for (int file : unused) {
             channels.close(file);

@@ -198,6 +198,11 @@ public final class SharedStorage implements Storage {
     }
 
     @Override
+    public long heldBackBytes() {
+        return engine.heldBackBytes();
+    }
+
+    @Override
     public void watchDisk(BooleanSupplier isFull) {
         options.watch().watchDisk(isFull);
     }

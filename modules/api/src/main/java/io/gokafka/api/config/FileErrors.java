@@ -1,0 +1,83 @@
+package io.gokafka.api.config;
+
+import io.gokafka.api.stability.Internal;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Puts a failed file operation into words. Java's own messages often have only the path, and leave the reason to the class name. */
+@Internal
+public final class FileErrors {
+    private FileErrors() {}
+
+    /** The reason and, where there is an obvious one, the remedy. Begins with the path if the failure names one. */
+    public static String explain(Throwable failure) {
+        if (failure instanceof UncheckedIOException && failure.getCause() != null) {
+            return explain(failure.getCause());
+        }
+        String reason = reason(failure);
+        return reason + remedy(failure, reason.toLowerCase(Locale.ROOT));
+    }
+
+    /** A failure's message, followed by the explanation of the file operation that caused it, unless the message has a reason already. */
+    public static String withCause(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause instanceof IOException && !message.contains(reason(cause))
+                ? message + ": " + explain(cause)
+                : message;
+    }
+
+    private static String reason(Throwable failure) {
+        return switch (failure) {
+            case NoSuchFileException e -> e.getFile() + " does not exist";
+            case AccessDeniedException e -> e.getFile() + ": permission denied";
+            case FileAlreadyExistsException e -> e.getFile() + " already exists";
+            case NotDirectoryException e -> e.getFile() + ": not a directory";
+            case DirectoryNotEmptyException e -> e.getFile() + " is not empty";
+            case CharacterCodingException _ -> "it is not UTF-8 text";
+            case EOFException e when e.getMessage() == null -> "it ends too early";
+            default -> Objects.requireNonNullElse(failure.getMessage(), "the system gives no reason");
+        };
+    }
+
+    private static String remedy(Throwable failure, String reason) {
+        if (failure instanceof NoSuchFileException) {
+            return "; check the path";
+        }
+        if (failure instanceof FileAlreadyExistsException || failure instanceof DirectoryNotEmptyException) {
+            return "; move it away, or choose another path";
+        }
+        if (failure instanceof CharacterCodingException) {
+            return "; save it as UTF-8";
+        }
+        return Stream.of(
+                        Map.entry(
+                                "permission denied",
+                                "give user '" + System.getProperty("user.name") + "' access to it"),
+                        Map.entry("is a directory", "name a file instead"),
+                        Map.entry("not a directory", "a part of the path is a file, so choose another path"),
+                        Map.entry("read-only file system", "mount it writable, or choose another path"),
+                        Map.entry("no space left", "free some disk space"),
+                        Map.entry("quota exceeded", "free some disk space"),
+                        Map.entry("too many open files", "raise the limit of open files (ulimit -n)"),
+                        Map.entry("input/output error", "check the disk"))
+                .filter(known -> reason.contains(known.getKey()))
+                .map(known -> "; " + known.getValue())
+                .findFirst()
+                .orElse("");
+    }
+}
