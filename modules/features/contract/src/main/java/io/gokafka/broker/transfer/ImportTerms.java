@@ -1,6 +1,8 @@
 package io.gokafka.broker.transfer;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.broker.feature.contract.Restores;
+import io.gokafka.broker.metadata.ClusterImage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,12 @@ public record ImportTerms(
                 .map(Copy::id)
                 .distinct()
                 .toList();
+    }
+
+    /** Whether the import is a restore's. Unlike a link's copies, its topics are about to be used here. */
+    public boolean isRestore(ClusterImage image) {
+        return Restores.areBeingRestored(
+                image, copies.values().stream().map(Copy::id).toList());
     }
 
     /** The same terms for a dry run. */

@@ -117,7 +117,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
                     .forEach(name -> findings.add(
                             Finding.of(Finding.Kind.DIFFERS, "Settings of groups differ", of(name, group))));
         } else {
-            changes.apply(terms.marks(), () -> write(group, changes, rules, terms.importer()));
+            changes.apply(terms.marks(), () -> write(group, changes, rules, terms));
         }
         return findings;
     }
@@ -188,7 +188,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
         }
     }
 
-    private void write(String group, MarkedChanges<String, Value> changes, GroupConfigRules rules, String importer)
+    private void write(String group, MarkedChanges<String, Value> changes, GroupConfigRules rules, ImportTerms terms)
             throws InterruptedException {
         List<Change> all = new ArrayList<>();
         changes.changed().forEach(name -> {
@@ -197,11 +197,18 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
             ownerKey(name).ifPresent(key -> all.add(change(key, value.flatMap(Value::owner))));
         });
         AlterGroupConfig request = new AlterGroupConfig(group, all, false, false);
-        ordering.write(
-                request,
-                ordinary -> cluster.committed(cluster.kernel().metadata().alterConfig(ordinary, rules)));
+        if (changes.changed().anyMatch(MODE::equals) && terms.isRestore(cluster.image())) {
+            ordering.writeOverWorkers(request);
+        } else {
+            ordering.write(
+                    request,
+                    ordinary -> cluster.committed(cluster.kernel().metadata().alterConfig(ordinary, rules)));
+        }
         cluster.audit(
-                importer, Right.group(Operation.ALTER_CONFIGS, group), AlterGroupConfig.class, GroupAudit.of(request));
+                terms.importer(),
+                Right.group(Operation.ALTER_CONFIGS, group),
+                AlterGroupConfig.class,
+                GroupAudit.of(request));
     }
 
     private static String mark(String group, String name, Value value) {

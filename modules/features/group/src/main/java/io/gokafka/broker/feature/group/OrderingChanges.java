@@ -52,6 +52,15 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
         }
     }
 
+    /**
+     * Writes a request even if it changes the mode of a group that has workers. This is for a restore, whose topics no worker can fetch from
+     * yet. In the group's other topics, a leader delivers nothing more until the jobs in flight have ended.
+     */
+    void writeOverWorkers(AlterGroupConfig request) throws InterruptedException {
+        var _ = store(request, RequestContext.LOCAL);
+        var _ = cluster.kernel().barrier().confirm(); // a broker that lags sees the mode before it sees the restore end
+    }
+
     /** Whether the request is a step that another broker asks for. */
     static boolean isStep(AlterGroupConfig request) {
         return request.changes().contains(CLOSE_GROUP) || request.changes().contains(STORE);

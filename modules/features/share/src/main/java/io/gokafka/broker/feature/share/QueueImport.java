@@ -16,16 +16,18 @@ final class QueueImport {
     private QueueImport() {}
 
     /**
-     * A position for a copy that ends at an offset. A job that waits for its dead letter is delivered once more, because a copy's dead-letter
-     * topic takes no letters.
+     * A position for a copy that ends at an offset.
+     *
+     * @param keepsDeadJobs false for a link. A mirrored dead-letter topic takes no letters, so a job that waits for its letter is delivered once
+     *     more
      */
-    static Position within(Position there, long end) {
+    static Position within(Position there, long end, boolean keepsDeadJobs) {
         List<Range> ranges = there.unfinished().stream()
                 .filter(range -> range.firstOffset() < end)
                 .map(range -> new Range(
                         range.firstOffset(),
                         Math.min(range.lastOffset(), end - 1),
-                        Stage.AVAILABLE,
+                        keepsDeadJobs ? range.stage() : Stage.AVAILABLE,
                         range.deliveryCount(),
                         range.dueTime()))
                 .toList();

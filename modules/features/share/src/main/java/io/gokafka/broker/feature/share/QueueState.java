@@ -129,9 +129,10 @@ record QueueState(
     public ImportReport importFrom(String group, QueuePositions there, ImportTerms terms) throws InterruptedException {
         Map<TopicPartition, ShareState> here = stored(group);
         Map<TopicPartition, Position> wanted = new TreeMap<>();
+        boolean isRestore = terms.isRestore(cluster.image());
         there.positions()
                 .forEach((partition, position) -> terms.end(partition)
-                        .ifPresent(end -> wanted.put(partition, QueueImport.within(position, end))));
+                        .ifPresent(end -> wanted.put(partition, QueueImport.within(position, end, isRestore))));
         Map<TopicPartition, Position> changes = new TreeMap<>();
         Stream.concat(wanted.keySet().stream(), here.keySet().stream())
                 .filter(partition -> terms.end(partition).isPresent()

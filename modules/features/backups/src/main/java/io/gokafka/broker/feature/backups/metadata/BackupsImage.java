@@ -40,6 +40,11 @@ public record BackupsImage(BackupsSet made, Optional<RestoreSet> restore, Option
         return runningRestore().filter(RestoreBackup::replaces).map(RestoreBackup::id);
     }
 
+    @Override
+    public Optional<UUID> running() {
+        return runningRestore().map(RestoreBackup::id);
+    }
+
     /** The request of the restore that is running. */
     public Optional<RestoreBackup> runningRestore() {
         return restore.filter(each -> each.stage() == DescribeBackups.Stage.RUNNING)

@@ -173,13 +173,18 @@ final class StateImport {
         for (PortableState<?> state : states.all()) {
             if (state.layout() instanceof StateLayout.OfGroups && plan.hasGroups()) {
                 List<String> groups = partsOf(state).keySet().stream()
-                        .filter(group -> plan.isWhole() || (!isOwnBackup() && readers.contains(group)))
+                        .filter(group -> plan.isWhole() || (readers.contains(group) && !keepsSettings(group)))
                         .toList();
                 Parallel.forEach(groups, GROUPS_AT_ONCE, group -> {
                     var _ = importPart(state, group, terms);
                 });
             }
         }
+    }
+
+    /** In its own cluster, a group keeps the settings that it has now. A queue that was deleted has none, and gets those of the backup. */
+    private boolean keepsSettings(String group) {
+        return isOwnBackup() && cluster.image().groupConfigs().containsKey(group);
     }
 
     private <S> void importWhole(PortableState<S> state, ImportTerms terms) throws InterruptedException {
