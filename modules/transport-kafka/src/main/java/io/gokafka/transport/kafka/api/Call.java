@@ -22,6 +22,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * @param rights what the client may do
  * @param login that of the connection
  * @param cleanups those of the connection
+ * @param history that of the connection
  */
 public record Call(
         short version,
@@ -30,7 +31,20 @@ public record Call(
         Runnable hangUp,
         Rights rights,
         Login login,
-        Cleanups cleanups) {
+        Cleanups cleanups,
+        ClientHistory history) {
+    /** The first request of a connection. */
+    public Call(
+            short version,
+            RequestContext context,
+            String endpoint,
+            Runnable hangUp,
+            Rights rights,
+            Login login,
+            Cleanups cleanups) {
+        this(version, context, endpoint, hangUp, rights, login, cleanups, new ClientHistory());
+    }
+
     /** Without security. */
     public Call(short version, RequestContext context, String endpoint, Runnable hangUp) {
         this(version, context, endpoint, hangUp, Rights.ALL, Login.as(Session.ANONYMOUS), new Cleanups());

@@ -98,6 +98,11 @@ public final class KafkaBrokers {
         return isOutOfTouch() ? all() : live();
     }
 
+    /** How many brokers the cluster has, dead or alive. */
+    public int count() {
+        return byId.size();
+    }
+
     /** Those that this broker can reach. */
     public List<Node> live() {
         return nodes.stream().filter(Node::alive).toList();

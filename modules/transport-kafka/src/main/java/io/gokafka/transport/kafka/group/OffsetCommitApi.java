@@ -49,7 +49,8 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
         }
         Optional<CommitOffsets.Member> member = WantedOffsets.member(
                 request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
-        CommitOffsets commit = new CommitOffsets(request.groupId(), member, wanted.offsets());
+        CommitOffsets commit = new CommitOffsets(
+                request.groupId(), call.history().offsets().committer(member, wanted.topics()), wanted.offsets());
         return wanted.commit(requests, commit, call, code -> error(code, call.version()), response);
     }
 

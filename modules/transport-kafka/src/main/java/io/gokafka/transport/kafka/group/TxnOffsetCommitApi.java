@@ -62,7 +62,12 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
         boolean byName = call.version() < TOPIC_IDS;
         Optional<TopicDirectory.Topic> found =
                 byName ? call.find(topics, topic.name()) : call.find(topics, Uuids.of(topic.topicId()));
-        Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID;
+        // After UNKNOWN_TOPIC_ID, Java's client 4.4 repeats the request with the same id forever, and cannot even
+        // abort.
+        Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.TRANSACTION_ABORTABLE;
+        if (!byName && found.isEmpty()) {
+            call.hangUp().run(); // only a disconnect makes that client refresh its metadata, and learn the new id
+        }
         List<TxnOffsetCommitResponsePartition> answers = new ArrayList<>();
         topic.partitions().forEach(partition -> {
             TxnOffsetCommitResponsePartition answer =

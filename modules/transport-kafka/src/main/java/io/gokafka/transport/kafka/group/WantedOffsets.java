@@ -12,9 +12,11 @@ import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,6 +32,7 @@ final class WantedOffsets {
     private final Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
     private final List<Pending> pending = new ArrayList<>();
 
+    private final Set<TopicDirectory.Topic> topics = new HashSet<>();
     private final boolean knowsTopics;
 
     /**
@@ -85,11 +88,17 @@ final class WantedOffsets {
         TopicPartition partition = new TopicPartition(topic.get().name(), wanted.index());
         offsets.put(partition, new CommittedOffset(wanted.offset(), note, 0, wanted.leaderEpoch()));
         pending.add(new Pending(partition, refusal));
+        topics.add(topic.get());
     }
 
     /** Those that can be stored. */
     Map<TopicPartition, CommittedOffset> offsets() {
         return offsets;
+    }
+
+    /** The topics of those offsets. */
+    Set<TopicDirectory.Topic> topics() {
+        return topics;
     }
 
     /** The member that commits; empty for a client outside of the group. */
@@ -109,6 +118,7 @@ final class WantedOffsets {
         return Answers.map(
                 submit(requests, commit, call),
                 stored -> {
+                    topics.forEach(call.history().offsets()::note);
                     // The coordinator may know already that a topic was deleted.
                     pending.forEach(one -> Optional.ofNullable(stored.failures().get(one.partition()))
                             .ifPresent(failure -> one.refusal().accept(KafkaErrors.of(failure.code()))));

@@ -24,6 +24,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -58,6 +59,7 @@ final class FetchCall {
     private final SequencedMap<FetchWanted, String> named = new LinkedHashMap<>();
 
     private List<FetchWanted> toRead = List.of();
+    private boolean isCutShort;
 
     /** @param limit bytes in the answer, whatever the client wants */
     FetchCall(
@@ -88,6 +90,7 @@ final class FetchCall {
         }
         abandoned.complete(true);
         FetchCall now = new FetchCall(request, call, context, topics, requests, limit);
+        now.isCutShort = true;
         var _ = now.answer.whenComplete((response, fault) -> {
             if (fault == null) {
                 complete(response);
@@ -284,7 +287,7 @@ final class FetchCall {
             }
         }
         if (elsewhere.isEmpty() || call.version() < LEADER_SINCE) {
-            complete(response);
+            completeAtPace(response);
             return;
         }
         Set<String> names =
@@ -293,7 +296,7 @@ final class FetchCall {
             if (hints != null) {
                 point(response, elsewhere, hints);
             }
-            complete(response);
+            completeAtPace(response);
         });
     }
 
@@ -314,6 +317,31 @@ final class FetchCall {
 
     private String nameOf(FetchWanted wanted) {
         return named.getOrDefault(wanted, "");
+    }
+
+    /** A response that was cut short has waited already, and another request is queued behind it. */
+    private void completeAtPace(FetchResponseData response) {
+        int delay = isCutShort ? 0 : call.history().fetches().delayMillis(isInVain(response), request.maxWaitMs());
+        if (delay == 0) {
+            complete(response);
+        } else {
+            CompletableFuture<Boolean> due = new CompletableFuture<>();
+            answer.onHurry(() -> due.complete(true));
+            var _ = due.completeOnTimeout(true, delay, TimeUnit.MILLISECONDS).thenRun(() -> complete(response));
+        }
+    }
+
+    private static boolean isInVain(FetchResponseData response) {
+        boolean hasErrors = false;
+        for (var topic : response.responses()) {
+            for (var partition : topic.partitions()) {
+                if (partition.records() != null && partition.records().sizeInBytes() > 0) {
+                    return false;
+                }
+                hasErrors |= partition.errorCode() != Errors.NONE.code();
+            }
+        }
+        return hasErrors;
     }
 
     private void complete(FetchResponseData response) {

@@ -8,6 +8,7 @@ import io.gokafka.api.security.Session;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Cleanups;
+import io.gokafka.transport.kafka.api.ClientHistory;
 import io.gokafka.transport.kafka.api.Login;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
@@ -42,6 +43,7 @@ final class Dispatcher {
     private final Throttle throttle;
     private final UnservedClients unserved;
     private final Cleanups cleanups = new Cleanups();
+    private final ClientHistory history = new ClientHistory();
 
     /** For requests that come to the listener with this {@linkplain Call#endpoint name}. */
     Dispatcher(String endpoint, Rights rights, Throttle throttle, UnservedClients unserved) {
@@ -94,7 +96,7 @@ final class Dispatcher {
                 : null;
         AtomicBoolean isLast = new AtomicBoolean();
         RequestContext client = new RequestContext(text(header.clientId()), remote, BrokerProof.NONE, session);
-        Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login, cleanups);
+        Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login, cleanups, history);
         boolean staysHere = cheap.isPresent() || Login.isStep(api.key()) || (hasRights && WAITING.contains(api.key()));
         CompletableFuture<? extends ApiMessage> answer =
                 staysHere ? api.answer(body, call) : answerOnCpuThreads(api, body, call);

@@ -34,9 +34,6 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
     /** Kafka's client repeats a refused fetch at once, so a refusal that would come again is held back for up to this time. */
     private static final int REFUSAL_DELAY_MILLIS = 500;
 
-    /** The same for a fetch whose partitions fail while this broker leads them, as while the group's state has no leader. */
-    private static final int FAILURE_DELAY_MILLIS = 50;
-
     private final Requests requests;
     private final TopicDirectory topics;
     private final int maxBytes;
@@ -135,7 +132,7 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
                         ShareLeaders.isElsewhere(each.failure()) || ShareLeaders.isElsewhere(each.acknowledgeFailure()))
                 .map(ShareFetch.PartitionResult::partition)
                 .toList();
-        int delay = (int) Math.min(fetch.maxWait().toMillis(), delayMillis(fetch, result));
+        int delay = (int) Math.min(fetch.maxWait().toMillis(), delayMillis(fetch, result, call));
         return ShareLeaders.of(elsewhere, requests, topics, call)
                 .thenCompose(leaders -> delayed(ShareFetchAnswer.of(result, leaders), delay));
     }
@@ -150,18 +147,17 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
     }
 
     /** A fetch of 0 bytes gets no records, as in Kafka. Without a delay, its client would repeat that fetch in a busy loop. */
-    private static int delayMillis(ShareFetch fetch, ShareFetch.Result result) {
+    private static int delayMillis(ShareFetch fetch, ShareFetch.Result result, Call call) {
         if (fetch.maxBytes() == 0 && fetch.sessionEpoch() != ShareFetch.CLOSE && acknowledgesNothing(fetch)) {
             return REFUSAL_DELAY_MILLIS;
         }
-        return isInVain(fetch, result) ? FAILURE_DELAY_MILLIS : 0;
+        return call.history().fetches().delayMillis(isInVain(fetch, result), Integer.MAX_VALUE);
     }
 
-    /** Whether an answer has failures, and nothing that the client waits for: no records, no other leader, no outcome of acknowledgements. */
+    /** Whether an answer has failures, and nothing that the client waits for: no records, and no outcome of acknowledgements. */
     private static boolean isInVain(ShareFetch fetch, ShareFetch.Result result) {
         return result.partitions().stream().anyMatch(each -> each.failure().isPresent())
-                && result.partitions().stream()
-                        .allMatch(each -> each.acquired().isEmpty() && !ShareLeaders.isElsewhere(each.failure()))
+                && result.partitions().stream().allMatch(each -> each.acquired().isEmpty())
                 && acknowledgesNothing(fetch);
     }
 

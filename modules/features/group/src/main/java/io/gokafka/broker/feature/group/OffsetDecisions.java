@@ -48,12 +48,37 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
 
     Outcome<CommitOffsets.Result> commit(Group group, CommitOffsets request, long now) {
         checks.checkCommit(group, request.member(), request.offsets().keySet());
+        refuseStalePosition(group, request);
         return store(
                 group,
                 request,
                 now,
                 (partition, offset) -> new GroupRecord.Offset(
                         group.name(), partition, Optional.of(keepingSentLetters(group, partition, offset))));
+    }
+
+    /**
+     * A consumer that has an id but no epoch holds no partition: it has left its group, or has not read the offsets since its topic was replaced.
+     * Its position may predate a restored offset, and the group would then skip restored records.
+     */
+    private void refuseStalePosition(Group group, CommitOffsets request) {
+        if (request.member().filter(member -> member.epoch() < 0).isPresent()) {
+            for (TopicPartition partition : request.offsets().keySet()) {
+                StoredOffset stored = group.offsets().get(partition);
+                if (stored != null && mayBeRestored(stored) && !topics.isGone(stored)) {
+                    throw new RequestException(
+                            ErrorCode.UNKNOWN_MEMBER,
+                            "the offset of " + partition
+                                    + " may have been restored since this consumer read it: rejoin group "
+                                    + group.name() + ", or restart the consumer");
+                }
+            }
+        }
+    }
+
+    /** An imported offset stops counting as copied when its restore ends, and loses its term then. A consumer's own position has a term. */
+    private static boolean mayBeRestored(StoredOffset stored) {
+        return stored.isCopied() || stored.offset().term() < 0;
     }
 
     /** A redrive commits in transactions, so any other commit to its group is a reset. */
@@ -71,6 +96,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     Outcome<Optional<CommitOffsets.Result>> commit(
             Group group, CommitOffsets request, long now, ProducerIdentity producer, long transaction) {
         checks.checkInTransaction(group, request.member(), request.offsets().keySet());
+        refuseStalePosition(group, request);
         checkRoomToWait(group, producer.id(), request.offsets().keySet());
         request.offsets().keySet().forEach(partition -> refuseIfCreatedAgain(group, partition.topic()));
         Outcome<CommitOffsets.Result> stored = store(

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +76,20 @@ final class RestoredTopicsTest {
         assertEquals(List.of(ZERO), heartbeat());
         commit(RESTORED + 1);
         assertEquals(RESTORED + 1, committed());
+    }
+
+    @Test
+    void aMemberThatHasLeftCannotOverwriteTheRestoredOffset() {
+        endRestore();
+        var _ = world.stay("a", GroupHeartbeat.LEAVE);
+        Optional<CommitOffsets.Member> former = Optional.of(new CommitOffsets.Member("a", -1));
+
+        Throwable refusal = Await.failure(world.commit(former, ZERO, OLD_POSITION));
+
+        assertEquals(ErrorCode.UNKNOWN_MEMBER, ((RequestException) refusal).code());
+        assertEquals(RESTORED, committed());
+        result(world.commit(Optional.empty(), ZERO, 0)); // an operator's reset
+        assertEquals(0, committed());
     }
 
     private void endRestore() {

@@ -1,0 +1,35 @@
+package io.gokafka.transport.kafka.api;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Keeps a client from spinning on a fetch that fails again and again. Some clients repeat such a fetch at once. The first failures are not delayed,
+ * because the client has to hear of a new leader quickly. For one connection.
+ *
+ * <p>Safe for use by several threads.
+ */
+public final class RetryPace {
+    private static final int PROMPT_FAILURES = 2;
+    private static final int FIRST_DELAY_MILLIS = 16;
+
+    /** The delay doubles this many times, up to 256 ms. */
+    private static final int DOUBLINGS = 4;
+
+    private final AtomicInteger failures = new AtomicInteger();
+
+    /**
+     * How long to hold a response back, in milliseconds.
+     *
+     * @param isInVain whether the response has errors and no records
+     * @param maxWaitMillis how long the client is willing to wait
+     */
+    public int delayMillis(boolean isInVain, int maxWaitMillis) {
+        if (!isInVain) {
+            failures.set(0);
+            return 0;
+        }
+        int repeats =
+                failures.getAndUpdate(count -> Math.min(count + 1, PROMPT_FAILURES + DOUBLINGS)) - PROMPT_FAILURES;
+        return repeats < 0 ? 0 : Math.clamp(maxWaitMillis, 0, FIRST_DELAY_MILLIS << repeats);
+    }
+}
