@@ -1,8 +1,13 @@
 package io.gokafka.cli.manifest;
 
 import io.gokafka.api.config.Quantities;
+import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.cli.text.Texts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Prefixes and their limits as commands and files write them. A mistake throws {@link IllegalArgumentException} or {@link ArithmeticException}. */
 public final class LimitText {
@@ -15,6 +20,22 @@ public final class LimitText {
                     "'" + Texts.printable(text) + "' is no prefix of topics; write 'shop.*', or '*' for all topics");
         }
         return text.replace("*", "");
+    }
+
+    /** Warnings about limits so small that their unit was probably left out. */
+    public static List<String> doubts(Map<PrefixLimit, Long> limits) {
+        return new TreeMap<>(limits)
+                .entrySet().stream()
+                        .flatMap(limit -> doubt(limit.getKey(), limit.getValue().toString()).stream())
+                        .toList();
+    }
+
+    private static Optional<String> doubt(PrefixLimit kind, String number) {
+        return switch (kind) {
+            case MAX_PARTITIONS, MIN_REPLICATION_FACTOR -> Optional.empty();
+            case MAX_BYTES -> ValueSlips.bareBytes(kind.key(), number);
+            case MAX_RETENTION -> ValueSlips.bareMillis(kind.key(), number);
+        };
     }
 
     /** Reads what {@link PrefixLimit#text} writes. */

@@ -13,8 +13,14 @@ import java.util.Map;
  * @param topics the new and the changed topics
  * @param defaults the settings of brokers after the change
  * @param usual the retention of a topic that sets none, by this broker's configuration file
+ * @param isRestore whether the topics come back from a backup, with the settings that they had
  */
-public record TopicPlan(List<Topic> topics, BrokerConfigs defaults, TopicConfig.Retention usual) {
+public record TopicPlan(List<Topic> topics, BrokerConfigs defaults, TopicConfig.Retention usual, boolean isRestore) {
+    /** Any change but a restore. */
+    public TopicPlan(List<Topic> topics, BrokerConfigs defaults, TopicConfig.Retention usual) {
+        this(topics, defaults, usual, false);
+    }
+
     /**
      * One topic.
      *
@@ -61,7 +67,8 @@ public record TopicPlan(List<Topic> topics, BrokerConfigs defaults, TopicConfig.
         new TopicPlan(topics, before.brokerConfigs(), usual).check(before);
     }
 
-    void check(ClusterImage before) {
+    /** Asks all features. Throws as the static method does. */
+    public void check(ClusterImage before) {
         MetadataParts.INSTALLED.forEach(part -> part.checkPlan(before, this));
     }
 }

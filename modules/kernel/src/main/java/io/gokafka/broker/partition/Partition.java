@@ -245,7 +245,7 @@ public final class Partition implements HostedPartition, TopicLog {
         TopicConfig topic = config;
         long due = dueOffset(); // on followers too, so that a new leader knows which records were due already
         if (topic.cleanup().deletes() && !copy.isReadOnly()) { // a copy starts where its source starts
-            deletion.enforce(topic, due);
+            deletion.enforce(topic, due, services.gate().checkOf(name.topic()).isPresent());
         }
         if (tracker.tier().isEmpty()) { // a topic that was tiered may be compacted before its objects are unlisted
             compaction.decide(name.topic(), topic);

@@ -116,8 +116,9 @@ final class RecordDeletion {
      * On the leader, proposes the deletion that the topic's retention demands. Does not wait for the commit.
      *
      * @param limit no record from this offset on is deleted; at most the high watermark
+     * @param isFull whether the topic refuses records for lack of room
      */
-    void enforce(TopicConfig topic, long limit) {
+    void enforce(TopicConfig topic, long limit, boolean isFull) {
         if (!replica.isLeader()) {
             return;
         }
@@ -126,6 +127,10 @@ final class RecordDeletion {
         List<LogSegment> segments = RetentionRules.withDueBytes(
                 TierSegments.all(tracker.tier(), replica.log().segments()), limit, topic.timestamps(), now);
         long newStart = RetentionRules.start(segments, limit, topic.effectiveRetention(now), this::hasRecords, now);
+        if (isFull) {
+            PartialRetention partial = new PartialRetention(replica.log(), topic.effectiveRetention(now), now);
+            newStart = Math.min(limit, partial.start(segments, Math.max(start, newStart)));
+        }
         deletableBelow.accumulateAndGet(newStart, Math::max);
         if (newStart > start && replica.isLeaderReady() && underway.isDone()) {
             LOG.log(

@@ -3,6 +3,7 @@ package io.gokafka.cli.command.apply;
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.record.ScheduledRecords;
+import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListGroups;
@@ -71,7 +72,7 @@ public final class ExportCommand implements Command {
                     part("queues", () -> queues(live, invocation.err())),
                     part("users", () -> users(live)),
                     part("quotas", () -> quotas(client)),
-                    part("limits", () -> limits(client)));
+                    part("limits", () -> limits(client, invocation.err())));
             requireAllParts();
             invocation.out().text(ManifestWriter.write(manifest));
         }
@@ -181,9 +182,14 @@ public final class ExportCommand implements Command {
         }
     }
 
-    private static List<Manifest.Limits> limits(GokafkaClient client) {
+    private static List<Manifest.Limits> limits(GokafkaClient client, PrintStream err) {
         try {
-            return client.access().prefixLimits().stream()
+            List<DescribePrefixLimits.Prefix> prefixes = client.access().prefixLimits();
+            prefixes.stream()
+                    .flatMap(each -> each.violations().stream())
+                    .forEach(text ->
+                            err.println("warning: " + text + "; to create it from this file, 'apply' needs --force"));
+            return prefixes.stream()
                     .map(each -> new Manifest.Limits(NO_FILE, each.prefix(), each.limits()))
                     .toList();
         } catch (RequestException e) {

@@ -10,6 +10,7 @@ import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.queues.QueueSetup;
 import io.gokafka.cli.command.shared.LimitCheck;
 import io.gokafka.cli.error.CliException;
+import io.gokafka.cli.manifest.LimitText;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.Place;
 import io.gokafka.cli.text.Amounts;
@@ -20,14 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the limits of a file, and checks all topics of the file together under those limits. The steps run before the steps of the topics. */
 record LimitPlanner(PlanContext context) {
-    List<Step> plan(Manifest manifest) {
+    /** The steps that run before those of the topics, and those that run after them. */
+    record Steps(List<Step> first, List<Step> last) {}
+
+    Steps plan(Manifest manifest) {
         Map<String, DescribePrefixLimits.Prefix> others = new HashMap<>(
                 manifest.limits().isEmpty()
                         ? context.unlisted("limits", this::present)
@@ -45,8 +48,18 @@ record LimitPlanner(PlanContext context) {
         }
         context.keepsOthers(
                 "limits", others.keySet().stream().map(LimitPlanner::name).toList());
-        checkTopics(manifest, changes);
-        return steps;
+        return checkTopics(manifest, changes)
+                .map(objection -> new Steps(List.of(), withObjection(steps, objection)))
+                .orElseGet(() -> new Steps(steps, List.of()));
+    }
+
+    private static List<Step> withObjection(List<Step> steps, String objection) {
+        List<Step> all = new ArrayList<>(steps);
+        Step first = all.getFirst();
+        List<String> objections =
+                Stream.concat(first.objections().stream(), Stream.of(objection)).toList();
+        all.set(0, new Step(first.place(), first.lines(), objections, first.risks(), first.action()));
+        return all;
     }
 
     private Map<String, DescribePrefixLimits.Prefix> present() {
@@ -76,6 +89,7 @@ record LimitPlanner(PlanContext context) {
             lines.add(line(kind, limitsOf(now), "not set"));
             objections.add(name + " would lose the limit " + kind.key());
         }
+        LimitText.doubts(change.set()).forEach(doubt -> context.remarks().warn(place + ": " + doubt));
         // An operator may have raised the limit in an emergency.
         now.filter(use -> !use.isFull()
                         && use.bytes() >= change.set().getOrDefault(PrefixLimit.MAX_BYTES, Long.MAX_VALUE))
@@ -89,17 +103,25 @@ record LimitPlanner(PlanContext context) {
                 () -> context.client().access().alterPrefixLimits(change));
     }
 
-    private void checkTopics(Manifest manifest, List<AlterPrefixLimits> changes) {
-        Map<String, Planned> topics = plannedTopics(manifest);
+    /**
+     * Throws if a topic does not fit the limits. Returns an objection instead if only limits that the file adds are in the way: an export has
+     * topics that are older than their limits, and those come back if the limits are set last.
+     */
+    private Optional<String> checkTopics(Manifest manifest, List<AlterPrefixLimits> changes) {
+        Map<String, Planned> planned = plannedTopics(manifest);
+        List<CheckPrefixLimits.Topic> topics =
+                planned.values().stream().map(Planned::topic).toList();
         try {
-            LimitCheck.violation(
-                            context.client(),
-                            changes,
-                            topics.values().stream().map(Planned::topic).toList())
-                    .ifPresent(found -> {
-                        throw CliException.failed(Objects.requireNonNull(topics.get(found.topic()))
-                                        .place() + ": " + found.message() + "; nothing was changed");
-                    });
+            return LimitCheck.violation(context.client(), changes, topics).map(found -> {
+                String problem =
+                        Objects.requireNonNull(planned.get(found.topic())).place() + ": " + found.message();
+                if (changes.isEmpty()
+                        || LimitCheck.violation(context.client(), List.of(), topics)
+                                .isPresent()) {
+                    throw CliException.failed(problem + "; nothing was changed");
+                }
+                return found.message() + ". With --force, the topics are created first and stay beyond the limit";
+            });
         } catch (RequestException e) {
             if (e.code() != ErrorCode.CLUSTER_DENIED) {
                 throw e;
@@ -107,6 +129,7 @@ record LimitPlanner(PlanContext context) {
             context.remarks()
                     .cannotCheck(
                             "this user may not describe the cluster, so the topics are not checked against the file's limits");
+            return Optional.empty();
         }
     }
 
@@ -117,9 +140,10 @@ record LimitPlanner(PlanContext context) {
         Map<String, Planned> topics = new LinkedHashMap<>();
         for (Manifest.Topic each : manifest.topics()) {
             Map<String, String> retention = new HashMap<>(each.settings());
+            // Keeps the request of a large file small.
             retention
                     .keySet()
-                    .retainAll(Set.of("retention.ms", "cleanup.policy")); // keeps the request of a large file small
+                    .removeIf(name -> !name.endsWith(".ms") && !name.endsWith(".policy") && !name.endsWith(".type"));
             topics.put(
                     each.name(),
                     new Planned(

@@ -4,6 +4,7 @@ import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.admin.SettingValues;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.Manifest;
@@ -24,6 +25,10 @@ record Planner(GokafkaClient client, ApplyOptions options, Remarks remarks) {
         MajorityHint.of(cluster).ifPresent(cause -> remarks.cannotCheck("the compared state may be old: " + cause));
         LiveState live = LiveState.of(client);
         new ScheduleTargets(manifest, live, remarks::warn).check();
+        manifest.topics()
+                .forEach(topic -> topic.settings()
+                        .forEach((name, value) -> SettingValues.doubt(name, value)
+                                .ifPresent(doubt -> remarks.warn(topic.place() + ": " + doubt))));
         int replicas = manifest.topics().stream()
                 .filter(topic -> !live.topics().containsKey(topic.name()))
                 .mapToInt(topic -> topic.replicationFactor().orElse(1))
@@ -31,10 +36,12 @@ record Planner(GokafkaClient client, ApplyOptions options, Remarks remarks) {
                 .orElse(1);
         awaitBrokers(replicas, patience);
         PlanContext context = new PlanContext(live, options, remarks);
+        LimitPlanner.Steps limits = new LimitPlanner(context).plan(manifest);
         List<Step> steps = Stream.of(
-                        new LimitPlanner(context).plan(manifest),
+                        limits.first(),
                         new TopicPlanner(context).plan(manifest.topics()),
                         new QueuePlanner(context, manifest.topics()).plan(manifest.queues()),
+                        limits.last(),
                         new QuotaPlanner(context).plan(manifest.quotas(), manifest.users()),
                         new AccessPlanner(context).plan(manifest.users()))
                 .flatMap(List::stream)

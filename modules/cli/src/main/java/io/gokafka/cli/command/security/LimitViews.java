@@ -35,7 +35,12 @@ final class LimitViews {
                 each.prefix() + "*",
                 each.topics(),
                 each.partitions() + limit(each, PrefixLimit.MAX_PARTITIONS, max -> " of " + max),
-                Amounts.bytes(each.bytes()) + limit(each, PrefixLimit.MAX_BYTES, max -> " of " + Amounts.bytes(max)),
+                Amounts.bytes(each.bytes())
+                        + limit(
+                                each,
+                                PrefixLimit.MAX_BYTES,
+                                max -> " of " + PrefixLimit.MAX_BYTES.text(max)
+                                        + (max % 1024 == 0 && max > 0 ? "" : " B")),
                 limit(each, PrefixLimit.MAX_RETENTION, PrefixLimit.MAX_RETENTION::text),
                 limit(each, PrefixLimit.MIN_REPLICATION_FACTOR, Long::toString),
                 note(each)));

@@ -2,6 +2,7 @@ package io.gokafka.cli.command.security;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.AlterPrefixLimits;
+import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
@@ -9,6 +10,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.manifest.LimitText;
+import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -71,12 +73,19 @@ public final class LimitsSetCommand extends ClientCommand {
         }
         try (GokafkaClient client = connection.connect(invocation)) {
             client.access().alterPrefixLimits(new AlterPrefixLimits(prefix, set, remove, false));
-            LimitViews.show(
-                    client.access().prefixLimits().stream()
-                            .filter(each -> each.prefix().equals(prefix))
-                            .toList(),
-                    output,
-                    invocation);
+            List<DescribePrefixLimits.Prefix> changed = client.access().prefixLimits().stream()
+                    .filter(each -> each.prefix().equals(prefix))
+                    .toList();
+            LimitViews.show(changed, output, invocation);
+            LimitText.doubts(set).forEach(doubt -> invocation.err().println("warning: " + doubt));
+            changed.stream()
+                    .filter(each -> each.bytes() >= set.getOrDefault(PrefixLimit.MAX_BYTES, Long.MAX_VALUE))
+                    .forEach(
+                            each -> invocation
+                                    .err()
+                                    .println(
+                                            "warning: prefix '" + prefix + "*' stores " + Amounts.bytes(each.bytes())
+                                                    + ", so its topics accept no new records; raise --max-bytes to let producers write again"));
         }
         return ExitCode.OK;
     }

@@ -17,12 +17,14 @@ final class LimitRules {
     private final ClusterImage image;
     private final Retentions retentionBefore;
     private final Retentions retentionAfter;
+    private final boolean isRestore;
 
     /** By prefix, the partitions with those of the plan's earlier topics. */
     private final Map<String, Long> partitions = new HashMap<>();
 
     private LimitRules(ClusterImage image, TopicPlan plan) {
         this.image = image;
+        this.isRestore = plan.isRestore();
         this.retentionBefore = new Retentions(image.brokerConfigs(), plan.usual());
         this.retentionAfter = new Retentions(plan.defaults(), plan.usual());
     }
@@ -89,15 +91,19 @@ final class LimitRules {
 
     private Optional<String> retention(Prefix prefix, TopicPlan.Topic topic, Optional<TopicPlan.Topic> before) {
         long millis = retentionAfter.longest(topic.configs());
-        if (millis <= prefix.limit(PrefixLimit.MAX_RETENTION)
+        // A restored topic may be older than the limit, and nobody can change the settings in a backup.
+        if (isRestore
+                || millis <= prefix.limit(PrefixLimit.MAX_RETENTION)
                 || before.filter(old -> millis <= retentionBefore.longest(old.configs()))
                         .isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(prefix.refusal(
-                "topic '" + topic.name() + "' would keep records " + Retentions.text(millis),
-                PrefixLimit.MAX_RETENTION,
-                "Set the topic's " + Retentions.SETTING + " to at most " + prefix.limit(PrefixLimit.MAX_RETENTION)
-                        + ", with a cleanup.policy that deletes"));
+        return Optional.of(
+                prefix.refusal(
+                        "topic '" + topic.name() + "' would keep records " + Retentions.text(millis),
+                        PrefixLimit.MAX_RETENTION,
+                        "Set the topic's " + Retentions.SETTING + " to at most "
+                                + prefix.limit(PrefixLimit.MAX_RETENTION)
+                                + ", with a cleanup.policy that deletes. A delivery.delay.ms counts too, and so does what segment.ms and message.timestamp.after.max.ms add to their defaults"));
     }
 }

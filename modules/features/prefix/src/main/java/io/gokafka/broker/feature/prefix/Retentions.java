@@ -5,10 +5,12 @@ import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.broker.topic.TopicSetting;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * How long topics keep their records under some defaults. Pure.
@@ -17,7 +19,13 @@ import java.util.Set;
  */
 record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
     static final String SETTING = "retention.ms";
-    private static final Set<String> SETTINGS = Set.of(SETTING, "cleanup.policy");
+    private static final Set<String> SETTINGS = Set.of(
+            SETTING,
+            "cleanup.policy",
+            TopicSetting.DELIVERY_DELAY,
+            "segment.ms",
+            "message.timestamp.type",
+            "message.timestamp.after.max.ms");
 
     /**
      * The longest retention on any broker, in milliseconds; {@link Long#MAX_VALUE} for no limit. A topic that is only compacted has 0: the topic
@@ -38,7 +46,25 @@ record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
         }
         return config.retention().maxAgeMillis() < 0
                 ? Long.MAX_VALUE
-                : config.retention().maxAgeMillis();
+                : sum(config.retention().maxAgeMillis(), extension(config));
+    }
+
+    /** How much longer other settings keep a record: a delay, and later segment rolls or later timestamps than the defaults allow. */
+    private static long extension(TopicConfig config) {
+        TopicConfig.Timestamps times = config.timestamps();
+        return LongStream.of(
+                        times.deliveryDelayMillis(),
+                        config.log().segmentAge().toMillis()
+                                - LogConfig.DEFAULT.segmentAge().toMillis(),
+                        times.logAppendTime()
+                                ? 0
+                                : times.maxAheadMillis() - TopicConfig.Timestamps.DEFAULT.maxAheadMillis())
+                .filter(millis -> millis > 0)
+                .reduce(0, Retentions::sum);
+    }
+
+    private static long sum(long millis, long more) {
+        return millis + Math.min(more, Long.MAX_VALUE - millis);
     }
 
     static String text(long millis) {

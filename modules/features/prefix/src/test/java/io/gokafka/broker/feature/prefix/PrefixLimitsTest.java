@@ -25,6 +25,7 @@ import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.InitProducer;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ReassignPartition;
@@ -54,6 +55,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of prefixes on one broker. Each test has its own broker. */
 @Tag("slow")
@@ -130,6 +134,53 @@ final class PrefixLimitsTest {
         assertLimited("for 7d", new AlterTopicConfig(orders, List.of(), true, false));
         assertLimited("for 7d", topic(prefix + "b", 1));
         ask(new CreateTopic(prefix + "b", 1, 1, Map.of("cleanup.policy", "compact"), false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms, 9d", "segment.ms, 30d", "delivery.delay.ms, 2d", "message.timestamp.after.max.ms, 30d"})
+    void retentionIsLimitedWhicheverSettingExtendsIt(String name, String value) {
+        limit(prefix, MAX_RETENTION, 8 * DAY);
+        String timestamps = name.startsWith("delivery") ? "LogAppendTime" : "CreateTime";
+        ask(new CreateTopic(orders, 1, 1, Map.of("message.timestamp.type", timestamps), false));
+
+        assertLimited(name, setting(orders, name, value));
+        assertLimited(
+                name,
+                new CreateTopic(prefix + "b", 1, 1, Map.of("message.timestamp.type", timestamps, name, value), false));
+    }
+
+    /** The remedies are those of the refusal's message and of the runbook. */
+    @ParameterizedTest
+    @ValueSource(strings = {"raise the limit", "delete records", "delete the topic", "retention.ms", "retention.bytes"})
+    void eachRemedyReopensAFullPrefix(String remedy) {
+        String other = prefix + "other";
+        ask(topic(orders, 1));
+        ask(topic(other, 1));
+        long now = System.currentTimeMillis();
+        for (long age : List.of(5 * DAY, 5 * DAY, 0L)) {
+            ask(write(orders, RecordBatchBuilder.single(now - age, null, new byte[3_000], List.of())));
+        }
+        limit(prefix, MAX_BYTES, 8_000);
+        Await.until("the prefix is full", () -> described().isFull());
+
+        switch (remedy) {
+            case "raise the limit" -> limit(prefix, MAX_BYTES, 80_000);
+            case "delete records" -> ask(new DeleteRecords(orders, 0, 2, TIMEOUT));
+            case "delete the topic" -> ask(new DeleteTopic(orders));
+            default -> ask(setting(orders, remedy, remedy.endsWith("ms") ? "1d" : "2KiB"));
+        }
+
+        Await.until("the prefix has room", () -> {
+            kernel.hosted().find(orders, 0).ifPresent(log -> ((Partition) log).maintain());
+            return !described().isFull();
+        });
+        ask(write(other, TestBatches.plain("a")));
+        if (remedy.startsWith("retention")) {
+            assertEquals(
+                    2,
+                    ask(new ListOffsets(orders, 0, new ListOffsets.Query.Earliest()))
+                            .offset());
+        }
     }
 
     @Test

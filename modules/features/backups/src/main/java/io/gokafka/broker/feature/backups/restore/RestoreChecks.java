@@ -296,7 +296,12 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
                 .map(each ->
                         new TopicPlan.Topic(each.name(), each.partitions(), each.replicationFactor(), each.configs()))
                 .toList();
-        TopicPlan.check(image, topics, cluster().kernel().metadata().defaultRetention());
+        new TopicPlan(
+                        topics,
+                        image.brokerConfigs(),
+                        cluster().kernel().metadata().defaultRetention(),
+                        true)
+                .check(image);
     }
 
     /** A broker keeps at most one replica of each partition. A broker that does not tell its space may have enough. */
