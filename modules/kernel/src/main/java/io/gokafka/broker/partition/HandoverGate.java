@@ -21,7 +21,7 @@ public final class HandoverGate {
     /** The gate stays closed so long after the last question. */
     private static final long LEASE_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** A handover that fails again and again closes the gate only once in this time. */
+    /** A hand-back that keeps failing closes the gate for its full wait only once in this time. */
     private static final long PERIOD_NANOS = Duration.ofSeconds(20).toNanos();
 
     private record Closing(long term, long since, long until) {}
@@ -57,15 +57,32 @@ public final class HandoverGate {
         return isClosedForGood || (last.term == term.getAsLong() && last.until - nanos.getAsLong() > 0);
     }
 
-    /** Closes the gate for a moment, and returns whether the handover may begin. The caller asks again soon otherwise. */
+    /**
+     * For a hand-back, about which the consensus plugin keeps asking. Closes the gate for a moment, and returns whether the handover may begin.
+     */
     boolean mayPass(Duration atMost) {
+        Closing last = closing;
+        boolean isResting = !work.isEmpty()
+                && !isClosing()
+                && last.term == term.getAsLong()
+                && last.until - last.since >= waitNanos(atMost) + LEASE_NANOS
+                && nanos.getAsLong() - last.since < PERIOD_NANOS;
+        return !isResting && close(atMost);
+    }
+
+    /** A gate that has been open meanwhile has let new work begin, so its wait starts again. */
+    private boolean close(Duration atMost) {
         long now = nanos.getAsLong();
         long present = term.getAsLong();
         Closing last = closing;
-        long since = last.term == present && now - last.since < PERIOD_NANOS ? last.since : now;
-        long longest = Math.min(atMost.toNanos(), LONGEST_WAIT.toNanos());
-        closing = new Closing(present, since, since + Math.min(now - since, longest) + LEASE_NANOS);
-        return now - since >= longest || !isBusy();
+        long since = last.term == present && last.until - now > 0 ? last.since : now;
+        long wait = waitNanos(atMost);
+        closing = new Closing(present, since, since + Math.min(now - since, wait) + LEASE_NANOS);
+        return now - since >= wait || !isBusy();
+    }
+
+    private static long waitNanos(Duration atMost) {
+        return Math.min(atMost.toNanos(), LONGEST_WAIT.toNanos());
     }
 
     /** For the kernel, when the broker stops without a successor. */
@@ -80,7 +97,7 @@ public final class HandoverGate {
 
     /** For the kernel: begins a handover when the work has ended, or after {@code atMost}. Returns the handover's outcome. */
     public CompletableFuture<Void> pass(Duration atMost, Supplier<CompletableFuture<Void>> handover) {
-        if (mayPass(atMost)) {
+        if (close(atMost)) {
             return keepClosedDuring(handover);
         }
         CompletableFuture<Boolean> passed = new CompletableFuture<>();
@@ -88,7 +105,7 @@ public final class HandoverGate {
             try {
                 do {
                     Thread.sleep(10);
-                } while (!mayPass(atMost));
+                } while (!close(atMost));
                 passed.complete(true);
             } catch (InterruptedException | RuntimeException e) {
                 passed.completeExceptionally(e);
@@ -103,9 +120,9 @@ public final class HandoverGate {
         Closing extended = new Closing(leased.term, leased.since, leased.until + LONGEST_WAIT.toNanos());
         closing = extended;
         CompletableFuture<Void> outcome = handover.get();
-        var _ = outcome.whenComplete((_, _) -> {
+        var _ = outcome.whenComplete((_, fault) -> {
             if (extended.equals(closing)) {
-                closing = leased;
+                closing = fault == null ? leased : new Closing(leased.term, leased.since, nanos.getAsLong());
             }
         });
         return outcome;

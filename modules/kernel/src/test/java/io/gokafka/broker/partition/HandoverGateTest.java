@@ -41,7 +41,7 @@ final class HandoverGateTest {
     void theWaitIsBoundedAndFailingHandoversDoNotKeepTheGateClosed() {
         for (int second = 0; second < 20; second++) {
             seconds.set(second);
-            assertEquals(second >= 5, gate.mayPass(LONG));
+            assertEquals(second == 5, gate.mayPass(LONG));
             assertEquals(second < 6, gate.isClosing());
         }
     }
@@ -55,6 +55,21 @@ final class HandoverGateTest {
         assertTrue(gate.isClosing());
         handover.completeExceptionally(new IllegalStateException("the successor has not caught up"));
         assertFalse(gate.isClosing());
+    }
+
+    @Test
+    void aSecondHandoverAfterAFailedOneWaitsForTheWorkAgain() {
+        isBusy.set(false);
+        var _ = gate.pass(LONG, () -> CompletableFuture.failedFuture(new IllegalStateException("no successor")));
+        seconds.set(10);
+        isBusy.set(true);
+
+        CompletableFuture<Void> second = gate.pass(LONG, () -> CompletableFuture.completedFuture(null));
+
+        assertTrue(gate.isClosing());
+        assertFalse(second.isDone());
+        isBusy.set(false);
+        Await.until("the handover ends", second::isDone);
     }
 
     @Test

@@ -88,15 +88,22 @@ record QueuePlanner(PlanContext context, List<Manifest.Topic> declared) {
             lines.add("    creates topic " + topic);
         });
         found.changes().forEach(change -> line(change, found.own()).ifPresent(lines::add));
-        return new Step(
-                found.queue().place(),
-                lines,
-                dropped.stream()
-                        .map(topic -> "the workers of queue " + name
-                                + " can lose access to the jobs that wait in topic " + topic)
-                        .toList(),
-                List.of(),
-                () -> carryOut(found));
+        return new Step(found.queue().place(), lines, objections(found), List.of(), () -> carryOut(found));
+    }
+
+    private static List<String> objections(Comparison found) {
+        String name = found.queue().name();
+        List<String> objections = new ArrayList<>();
+        found.pruning()
+                .topics()
+                .forEach(topic -> objections.add(
+                        "the workers of queue " + name + " can lose access to the jobs that wait in topic " + topic));
+        boolean prunesOrder = found.pruning().changes().stream()
+                .anyMatch(change -> change.name().equals(QueueKeys.ORDERING));
+        if (prunesOrder && QueueKeys.isOrdered(found.own())) {
+            objections.add("queue " + name + " would no longer be ordered by key");
+        }
+        return objections;
     }
 
     private void carryOut(Comparison found) {

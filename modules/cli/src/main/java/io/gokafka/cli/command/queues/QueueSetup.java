@@ -112,13 +112,18 @@ public final class QueueSetup {
         if (!topics.contains(topic)) {
             find(topic).ifPresent(found -> JobTopics.check(topic, found.configs()));
         }
-        if (topics.add(topic) && topics.size() > 1) {
+        boolean isFurtherTopic = topics.add(topic) && topics.size() > 1;
+        if (isFurtherTopic) {
             warnings.add("the queue has these topics now: " + String.join(", ", topics));
         }
         String prefix = deadLetterPrefix();
         Map<String, String> changed = changedSettings(before, given, prefix);
         Map<String, String> settings = valuesOf(before);
         settings.putAll(changed);
+        if (isFurtherTopic && QueueKeys.isOrdered(settings)) {
+            warnings.add(
+                    "the order of a key holds only within one topic, so two workers can hold jobs of the same key from different topics");
+        }
         String letters = settings.getOrDefault(DeadLetter.TOPIC_SETTING, "");
         try {
             checkDeadLetterTopic(letters, topic, prefix);
@@ -293,7 +298,8 @@ public final class QueueSetup {
     /** A team's ACL on its own prefix does not cover the dead-letter topic. A broker names only the first of several missing rights. */
     private static RequestException withAdvice(String letters, RequestException refusal) {
         String message = refusal.failure().message();
-        if (refusal.code() != ErrorCode.TOPIC_DENIED || !message.contains("'" + letters + "'; ")) {
+        if (refusal.code() != ErrorCode.TOPIC_DENIED
+                || !message.contains("'" + letters + "'; an administrator gives")) {
             return refusal;
         }
         return new RequestException(

@@ -173,7 +173,20 @@ final class ShareMembership {
 
     /** As {@link #whileEmpty}, for a change of the ordering mode. The group need not exist, and is not created. */
     <T> CompletableFuture<T> changeOrdering(String name, Supplier<CompletableFuture<T>> change) {
-        return whileClosed(name, this::checkNoWorkers, change);
+        return whileClosed(name, this::checkNoWorkers, () -> change.get().thenCompose(done -> stillClosed(name, done)));
+    }
+
+    /** Only this coordinator keeps workers out, so its successor may have admitted one during the change. */
+    private <T> CompletableFuture<T> stillClosed(String name, T done) {
+        return writer.decide(name, this::checkNoWorkers).handle((_, fault) -> {
+            if (fault != null) {
+                throw new RequestException(
+                        ErrorCode.INDETERMINATE,
+                        "share.ordering.mode is stored, but the coordinator of " + name
+                                + " changed meanwhile. A worker that was trying to join may have received jobs in the old mode; all later jobs follow the new one");
+            }
+            return done;
+        });
     }
 
     private Outcome<Boolean> checkNoWorkers(Group group) {

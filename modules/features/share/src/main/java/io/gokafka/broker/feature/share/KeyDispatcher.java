@@ -217,8 +217,13 @@ final class KeyDispatcher implements Dispatcher {
     @Override
     public Optional<KeyWaits> keyWaits() {
         long end = log.end(isolation);
-        return Optional.of(records.look(_ ->
-                order.lines().waits(order.firstUnread() < end && order.lines().entries() >= nearlyFull(clock.get()))));
+        return Optional.of(records.look(partition -> {
+            Moment now = clock.get();
+            partition.endPauses(now);
+            boolean lacksRoom = order.firstUnread() < end && order.lines().entries() >= nearlyFull(now);
+            return order.lines()
+                    .waits(lacksRoom, !partition.available(0, end, 1).isEmpty());
+        }));
     }
 
     /** Changes the lines, and counts their memory. */

@@ -111,15 +111,25 @@ final class KeyLines {
         return taken;
     }
 
-    /** While further jobs find no room, a key with over a quarter of all entries holds up the other keys. Its line counts as the longest. */
-    KeyWaits waits(boolean lacksRoom) {
+    /** Whether some line's first job lies between two offsets. */
+    boolean hasFirstJobIn(long first, long last) {
+        return !byFirstJob.subMap(first, true, last, true).isEmpty();
+    }
+
+    /**
+     * While further jobs find no room, the partition is held up if it has nothing to deliver, or if one key has over a quarter of all entries. The
+     * line with the most entries then counts as the longest.
+     */
+    KeyWaits waits(boolean lacksRoom, boolean canDeliver) {
         long blocked =
                 byFirstJob.values().stream().mapToLong(line -> line.waitingJobs).sum();
-        if (blocked == 0) {
+        boolean isStuck = lacksRoom && !canDeliver && !byFirstJob.isEmpty();
+        if (blocked == 0 && !isStuck) {
             return new KeyWaits(0, 0, -1, false);
         }
         Map.Entry<Long, Line> mostRuns = longestBy(line -> line.waiting.size());
-        boolean holdsUp = lacksRoom && 4 * mostRuns.getValue().waiting.size() > entries();
+        boolean holdsUp =
+                isStuck || (lacksRoom && 4 * mostRuns.getValue().waiting.size() > entries());
         Map.Entry<Long, Line> longest = holdsUp ? mostRuns : longestBy(line -> line.waitingJobs);
         return new KeyWaits(blocked, longest.getValue().waitingJobs, longest.getKey(), holdsUp);
     }

@@ -150,12 +150,15 @@ final class KeyOrder {
         partition.admit(offset, past.deliveries, past.dueNanos, now);
     }
 
-    /** Finishes jobs between two offsets, whose records are deleted. A held or paused job keeps its key until the job is available again. */
+    /** Finishes jobs between two offsets, whose records are deleted. A job that a worker may hold keeps its key until the lock ends. */
     void skipDeleted(long first, long last, Moment now) {
         if (first > last) {
             return;
         }
         lines.dropWaiting(first, last).forEach(run -> finishWithheld(run.first(), run.last(), true));
+        if (lines.hasFirstJobIn(first, last)) {
+            partition.endBackoffs(first, last, now.nanos() - earlierLocksEnd >= 0);
+        }
         partition.skipDeleted(first, last);
         if (first <= readUpTo) {
             var _ = passGap(last, true, now);

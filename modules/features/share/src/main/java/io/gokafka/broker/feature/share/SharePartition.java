@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -73,7 +75,18 @@ final class SharePartition {
      * @param companions as in {@link History}
      * @param dueNanos the range's due time by the steady clock, so that a jump of the wall clock does not change a pause
      */
-    record Transition(Range range, long companions, long dueNanos) {}
+    record Transition(Range range, long companions, long dueNanos) {
+        private Optional<Transition> part(long first, long last) {
+            long from = Math.max(first, range.firstOffset());
+            long to = Math.min(last, range.lastOffset());
+            return from > to
+                    ? Optional.empty()
+                    : Optional.of(new Transition(
+                            new Range(from, to, range.stage(), range.deliveryCount(), range.dueTime()),
+                            companions,
+                            dueNanos));
+        }
+    }
 
     /**
      * The deliveries of a record so far.
@@ -196,6 +209,24 @@ final class SharePartition {
     void endPauses(Moment now) {
         while (!paused.isEmpty() && paused.element().dueNanos - now.nanos <= 0) {
             makeAvailable(paused.remove());
+        }
+    }
+
+    /**
+     * Ends the retry backoff of the jobs between two offsets.
+     *
+     * @param includesAdmitted whether to end the pauses that jobs were {@linkplain #admit admitted} with, which may be an earlier leader's locks
+     */
+    void endBackoffs(long first, long last, boolean includesAdmitted) {
+        List<Transition> ended = paused.stream()
+                .filter(each -> each.range.firstOffset() <= last && each.range.lastOffset() >= first)
+                .filter(each -> includesAdmitted || each.range.dueTime() != 0)
+                .toList();
+        paused.removeIf(Set.copyOf(ended)::contains);
+        for (Transition each : ended) {
+            each.part(first, last).ifPresent(this::makeAvailable);
+            each.part(0, first - 1).ifPresent(paused::add);
+            each.part(last + 1, Long.MAX_VALUE).ifPresent(paused::add);
         }
     }
 
@@ -356,13 +387,25 @@ final class SharePartition {
      * @throws RequestException {@code INVALID_RECORD_STATE} when the member does not hold an offset; {@code INVALID_REQUEST}
      */
     Change acknowledge(String member, List<Acknowledgement> acknowledgements, Moment now) {
+        return acknowledge(member, acknowledgements, false, now);
+    }
+
+    /**
+     * The same during a handover of an ordered queue. The next leader would honour the stored lock of a job that comes back unseen, and only a
+     * higher delivery count outranks that lock. So with {@code countsUnseen}, such a job pays one attempt, though never its last.
+     */
+    Change acknowledge(String member, List<Acknowledgement> acknowledgements, boolean countsUnseen, Moment now) {
         List<Acknowledgements.Run> runs = Acknowledgements.runs(acknowledgements);
         runs.forEach(run -> check(member, run, now.config));
         List<Transition> transitions = new ArrayList<>();
         for (Acknowledgements.Run run : runs) {
             for (Span<Lock> span : locks.within(run.first(), run.last())) {
                 if (run.isUnseen()) {
-                    undoDelivery(span);
+                    if (countsUnseen && span.value().history.count < now.config.deliveryCountLimit()) {
+                        transitions.add(move(span, Stage.AVAILABLE, Duration.ZERO, now));
+                    } else {
+                        undoDelivery(span);
+                    }
                     continue;
                 }
                 History history = span.value().history;

@@ -274,8 +274,9 @@ final class ShareQueue {
      */
     CompletableFuture<Boolean> acknowledge(String member, List<Acknowledgement> acknowledgements) {
         lastUsed = services.nanos();
+        boolean isHandingOver = isOrdered() && hosted.replica().handoverGate().isClosing();
         CompletableFuture<Boolean> stored = store(
-                partition -> partition.acknowledge(member, acknowledgements, now()),
+                partition -> partition.acknowledge(member, acknowledgements, isHandingOver, now()),
                 // Only the renewed offsets are still locked.
                 () -> acknowledgements.stream()
                         .map(each -> new KeyLines.Run(each.firstOffset(), each.lastOffset()))

@@ -45,20 +45,22 @@ final class KeyOrderTest {
         LongStream.range(0, 1_000_000).forEach(offset -> lines.add(offset, OptionalLong.of(7)));
         assertEquals(2, lines.entries());
         assertEquals(List.of(1L), lines.finish(0, 0));
-        assertEquals(new KeyWaits(999_998, 999_998, 1, false), lines.waits(false));
+        assertEquals(new KeyWaits(999_998, 999_998, 1, false), lines.waits(false, true));
     }
 
     @Test
-    void onlyAKeyThatFillsTheLinesHoldsUpOthers() {
+    void onlyKeysThatFillTheLinesHoldUpOthers() {
         KeyLines even = new KeyLines();
         KeyLines hot = new KeyLines();
         for (long offset = 0; offset < 1_000; offset++) {
             even.add(offset, OptionalLong.of(offset % 10));
             hot.add(offset, OptionalLong.of(offset % 2 * offset));
         }
-        assertFalse(even.waits(true).holdsUpOthers());
+        assertFalse(even.waits(true, true).holdsUpOthers());
+        assertTrue(even.waits(true, false).holdsUpOthers(), "ten stuck keys leave nothing to deliver");
+        assertFalse(even.waits(false, false).holdsUpOthers());
         LongStream.rangeClosed(1_000, 2_000).forEach(offset -> hot.add(offset, OptionalLong.of(-1)));
-        assertEquals(new KeyWaits(1_499, 499, 0, true), hot.waits(true));
+        assertEquals(new KeyWaits(1_499, 499, 0, true), hot.waits(true, true));
     }
 
     @Test

@@ -163,6 +163,30 @@ final class OrderedQueueTest extends QueueFixture {
     }
 
     @Test
+    void aDeletedJobEndsItsBackoff() {
+        configure("share.retry.backoff.ms", "60000");
+        jobs("a1", "a2");
+        ann.receive(1);
+        ann.acknowledge(0, RELEASE);
+
+        ask(new DeleteRecords(TOPIC, 0, 1, LONG));
+
+        assertEquals(List.of("a2#1"), texts(Await.result(bob.fetch(9, LONG))));
+    }
+
+    @Test
+    void aJobThatIsReturnedUnseenDuringAHandoverIsNotLockedForTheNextLeader() {
+        jobs("a1");
+        ann.receive(1);
+        assertTrue(dueTime() > 0);
+        world.hosted.find(TOPIC, 0).orElseThrow().replica().handoverGate().closeForGood();
+
+        ann.giveBack(0);
+
+        assertEquals(0, dueTime());
+    }
+
+    @Test
     void aLoadedQueueFollowsAChangeOfTheMode() {
         jobs("a1", "a2", "a3");
         ann.receive(9);

@@ -164,6 +164,15 @@ abstract class QueueFixture {
                     GROUP, id, epoch++, List.of(new PartitionAcknowledgements(partitions.getFirst(), List.of(given)))));
         }
 
+        void giveBack(long offset) {
+            Acknowledgement unseen = new Acknowledgement(offset, offset, List.of(), true);
+            ask(new ShareAcknowledge(
+                    GROUP,
+                    id,
+                    epoch++,
+                    List.of(new PartitionAcknowledgements(partitions.getFirst(), List.of(unseen)))));
+        }
+
         Optional<ErrorCode> acknowledge(long first, AcknowledgeType... types) {
             return Await.result(send(first, types))
                     .partitions()
