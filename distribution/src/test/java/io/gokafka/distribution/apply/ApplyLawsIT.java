@@ -75,10 +75,10 @@ final class ApplyLawsIT {
         }
 
         private void killedRunsEndAsOneRunDoes(RandomFile file) {
-            expect(0, file.text(), "apply -");
+            expect(0, file.text(), "apply - --force"); // the ACLs of an earlier history were removed
             Set<Fact> whole = operator.facts();
             operator.deleteAll();
-            killAtEachChange(file.text(), "apply -");
+            killAtEachChange(file.text(), "apply - --force");
             assertEquals(whole, operator.facts(), file.text());
         }
 
@@ -139,7 +139,7 @@ final class ApplyLawsIT {
             assertEquals("", expect(0, exported, "apply - --check --prune-all").err());
             operator.deleteAll();
             operator.changeDefaults(random);
-            expect(0, exported, "apply -");
+            expect(0, exported, "apply - --force");
             assertEquals(exported, expect(0, "", "export").out());
             assertEquals(facts, operator.facts());
         }

@@ -107,6 +107,7 @@ final class ApplyIT {
             }
             anotherClusterIsRefused(cluster);
             aPauseNeedsForce(cluster);
+            aRemovedAclAndATopicBeyondANewLimitNeedForce(cluster);
             aReaderGetsAnUncheckedPlan(cluster);
             anInheritedPolicyIsNotOwn(cluster);
 
@@ -137,6 +138,23 @@ final class ApplyIT {
                                     "--detailed-exit-code")
                             .exit());
         }
+    }
+
+    private void aRemovedAclAndATopicBeyondANewLimitNeedForce(TestCluster cluster) throws Exception {
+        String acl = file("users: {billing: {allow: [{topic: 'orders*', operations: [read]}]}}");
+        assertHas("was removed from this cluster", cluster.attempt("apply", acl).err());
+        cluster.run("apply", acl, "--force");
+
+        String older =
+                file("{topics: {old.audit: {config: {retention.ms: 30d}}}, limits: {'old.*': {max-retention: 7d}}}");
+        assertHas(
+                "With --force, the topics are created first",
+                cluster.attempt("apply", older).err());
+        cluster.run("apply", older, "--force");
+        assertHas(
+                "is read as 30 milliseconds",
+                cluster.attempt("limits", "set", "old.*", "--max-retention", "30")
+                        .err());
     }
 
     private void aPauseNeedsForce(TestCluster cluster) throws Exception {

@@ -48,6 +48,7 @@ public sealed interface Request<R extends Response>
                 DeleteSubject,
                 DeleteTopic,
                 DescribeAcls,
+                DescribeRevocations,
                 DescribeBackupContent,
                 DescribeBackups,
                 DescribeBalance,

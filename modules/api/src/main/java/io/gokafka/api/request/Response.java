@@ -47,6 +47,7 @@ public sealed interface Response
                 DeleteSubject.Result,
                 DeleteTopic.Result,
                 DescribeAcls.Result,
+                DescribeRevocations.Result,
                 DescribeBackupContent.Result,
                 DescribeBackups.Result,
                 DescribeBalance.Result,

@@ -14,12 +14,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Users, rules and quotas in the cluster's metadata. For the thread of its {@link ClusterState}. */
 final class SecurityState {
+    private static final int MAX_REVOKED = 1000;
+
     private final Set<Acl> acls = new LinkedHashSet<>();
+    private final SequencedSet<Acl> revoked = new LinkedHashSet<>();
     private final Map<String, List<ScramCredential>> users = new HashMap<>();
     private final Map<String, PasswordChange> passwordChanges = new HashMap<>();
     private final Map<QuotaEntity, Map<QuotaType, Double>> quotas = new HashMap<>();
@@ -29,6 +33,11 @@ final class SecurityState {
         published = null;
         change.removed().forEach(acls::remove);
         acls.addAll(change.added());
+        change.removed().stream().filter(Acl::allows).forEach(revoked::addLast);
+        change.added().forEach(revoked::remove);
+        while (revoked.size() > MAX_REVOKED) {
+            revoked.removeFirst();
+        }
     }
 
     void apply(UserChanged change) {
@@ -53,6 +62,7 @@ final class SecurityState {
     void clear() {
         published = null;
         acls.clear();
+        revoked.clear();
         users.clear();
         passwordChanges.clear();
         quotas.clear();
@@ -62,6 +72,7 @@ final class SecurityState {
         if (published == null) {
             published = new SecurityImage(
                     List.copyOf(acls),
+                    List.copyOf(revoked),
                     Collections.unmodifiableMap(new HashMap<>(users)),
                     Collections.unmodifiableMap(new HashMap<>(passwordChanges)),
                     Collections.unmodifiableMap(new HashMap<>(quotas)));
@@ -72,8 +83,8 @@ final class SecurityState {
     /** The records that lead to this; none while nothing is set, as earlier versions could not read them. */
     List<ClusterRecord> records() {
         List<ClusterRecord> records = new ArrayList<>();
-        if (!acls.isEmpty()) {
-            records.add(new AclsChanged(List.of(), List.copyOf(acls)));
+        if (!acls.isEmpty() || !revoked.isEmpty()) { // to earlier versions, removing a missing rule means nothing
+            records.add(new AclsChanged(List.copyOf(revoked), List.copyOf(acls)));
         }
         users.forEach((name, credentials) -> records.add(new UserChanged(
                 name, credentials, credentials.isEmpty(), Optional.ofNullable(passwordChanges.get(name)))));

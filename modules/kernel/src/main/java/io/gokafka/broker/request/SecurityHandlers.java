@@ -6,6 +6,7 @@ import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeQuotas;
+import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
@@ -15,6 +16,7 @@ import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.metadata.ClusterMetadata;
 import io.gokafka.broker.metadata.SecurityDecisions;
+import io.gokafka.broker.metadata.SecurityImage;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.GroupAclChecks;
 import io.gokafka.broker.security.access.Authorizer;
@@ -53,6 +55,7 @@ final class SecurityHandlers {
     void addTo(RequestRouter router) {
         router.addBlocking(AlterAcls.class, this::alterAcls);
         router.addBlocking(DescribeAcls.class, (request, _) -> acls(request));
+        router.addBlocking(DescribeRevocations.class, (_, _) -> revocations());
         router.addBlocking(CheckAccess.class, (request, _) -> explain(request));
         router.addBlocking(AlterUser.class, this::alterUser);
         router.addBlocking(
@@ -73,6 +76,18 @@ final class SecurityHandlers {
             checkLevel(FeatureLevel.JGROUPS_RAFT, "ACLs for groups");
         }
         return barrier.change(request, () -> metadata.alterAcls(request), context);
+    }
+
+    private DescribeRevocations.Result revocations() {
+        checkOn(ErrorCode.SECURITY_DISABLED);
+        SecurityImage security = metadata.image().security();
+        return new DescribeRevocations.Result(
+                security.revoked(),
+                security.users().entrySet().stream()
+                        .filter(user -> user.getValue().isEmpty())
+                        .map(Map.Entry::getKey)
+                        .sorted()
+                        .toList());
     }
 
     private DescribeAcls.Result acls(DescribeAcls request) {

@@ -2,6 +2,7 @@ package io.gokafka.cli.command.apply;
 
 import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.AlterAcls;
+import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Operation;
@@ -32,9 +33,15 @@ record AccessPlanner(PlanContext context) {
 
     /** Passwords come last: a new user's denials must stand before the first login, and a new password ends the caller's own session. */
     List<Step> plan(List<Manifest.User> users) {
-        List<Step> steps = new ArrayList<>(acls(users.stream()
-                .filter(user -> context.options().prunes() || !user.acls().isEmpty())
-                .toList()));
+        DescribeRevocations.Result revoked = users.isEmpty()
+                ? new DescribeRevocations.Result(List.of(), List.of())
+                : Step.checked(users.getFirst().place(), context.live()::revocations);
+        List<Step> steps = new ArrayList<>(acls(
+                users.stream()
+                        .filter(user ->
+                                context.options().prunes() || !user.acls().isEmpty())
+                        .toList(),
+                Set.copyOf(revoked.acls())));
         List<Manifest.User> withPassword = users.stream()
                 .filter(user -> user.hasPassword() || user.passwordFile().isPresent())
                 .toList();
@@ -42,14 +49,14 @@ record AccessPlanner(PlanContext context) {
             Set<String> existing = Step.checked(withPassword.getFirst().place(), context.live()::usersWithPassword);
             withPassword.stream()
                     .sorted(Comparator.comparing(user -> existing.contains(user.name())))
-                    .forEach(user ->
-                            password(user, existing.contains(user.name())).ifPresent(steps::add));
+                    .forEach(user -> password(user, existing.contains(user.name()), revoked.users())
+                            .ifPresent(steps::add));
         }
         // These requests have no trial run. An empty change shows whether the caller has their right.
         return context.validated(new AlterAcls(List.of(), List.of()), steps);
     }
 
-    private List<Step> acls(List<Manifest.User> users) {
+    private List<Step> acls(List<Manifest.User> users, Set<Acl> revoked) {
         Map<String, List<Acl>> all = users.isEmpty()
                 ? context.unlisted("ACLs", context.live()::acls)
                 : Step.checked(users.getFirst().place(), context.live()::acls);
@@ -62,10 +69,10 @@ record AccessPlanner(PlanContext context) {
                 ? without(all.getOrDefault(user.name(), List.of()), user.acls())
                 : Stream.empty();
         List<Step> steps = new ArrayList<>();
+        users.forEach(user -> batches(missing.apply(user).filter(acl -> !acl.allows()))
+                .forEach(acls -> steps.add(add(user, acls, revoked))));
         users.forEach(user ->
-                batches(missing.apply(user).filter(acl -> !acl.allows())).forEach(acls -> steps.add(add(user, acls))));
-        users.forEach(
-                user -> batches(missing.apply(user).filter(Acl::allows)).forEach(acls -> steps.add(add(user, acls))));
+                batches(missing.apply(user).filter(Acl::allows)).forEach(acls -> steps.add(add(user, acls, revoked))));
         users.forEach(user -> batches(further.apply(user).filter(Acl::allows).filter(this::mayBePruned))
                 .forEach(acls -> steps.add(remove(user, acls))));
         users.forEach(user -> batches(further.apply(user).filter(acl -> !acl.allows()))
@@ -81,13 +88,16 @@ record AccessPlanner(PlanContext context) {
         return acls.gather(Gatherers.windowFixed(ACLS_AT_ONCE)).toList();
     }
 
-    private Step add(Manifest.User user, List<Acl> acls) {
+    private Step add(Manifest.User user, List<Acl> acls, Set<Acl> revoked) {
         return new Step(
                 user.place(),
                 acls.stream().map(acl -> "+ " + acl).toList(),
                 acls.stream()
-                        .filter(acl -> !acl.allows() && governsAcls(acl))
-                        .map(acl -> "the ACL '" + acl + "' can lock an administrator out")
+                        .filter(acl -> acl.allows() ? revoked.contains(acl) : governsAcls(acl))
+                        .map(acl -> "the ACL '" + acl
+                                + (acl.allows()
+                                        ? "' was removed from this cluster, and would come back"
+                                        : "' can lock an administrator out"))
                         .toList(),
                 List.of(),
                 () -> context.client().access().addRules(acls));
@@ -121,7 +131,7 @@ record AccessPlanner(PlanContext context) {
         return acl.type() == ResourceType.CLUSTER && acl.operation().implies(Operation.ALTER);
     }
 
-    private Optional<Step> password(Manifest.User user, boolean exists) {
+    private Optional<Step> password(Manifest.User user, boolean exists, List<String> deleted) {
         if (user.passwordFile().isEmpty() && !exists) {
             context.remarks()
                     .remains(user.place() + ": user " + user.name()
@@ -146,6 +156,11 @@ record AccessPlanner(PlanContext context) {
                             : new Step(
                                     user.place(),
                                     List.of("+ user " + user.name()),
+                                    deleted.contains(user.name())
+                                            ? List.of("user " + user.name()
+                                                    + " was deleted from this cluster, and would come back")
+                                            : List.of(),
+                                    List.of(),
                                     () -> context.client().access().createUser(user.name(), password));
                 });
     }

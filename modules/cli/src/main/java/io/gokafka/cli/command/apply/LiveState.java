@@ -3,9 +3,11 @@ package io.gokafka.cli.command.apply;
 import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Principals;
@@ -68,6 +70,19 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
         return client.access().users().stream()
                 .map(user -> Principals.shortForm(Acl.USER + user.name()))
                 .collect(Collectors.toSet());
+    }
+
+    /** None if the cluster is too old to tell, or does not tell this user. */
+    DescribeRevocations.Result revocations() {
+        try {
+            return client.ask(new DescribeRevocations());
+        } catch (RequestException e) {
+            return switch (e.code()) {
+                case UNSUPPORTED, SECURITY_DISABLED, CLUSTER_DENIED ->
+                    new DescribeRevocations.Result(List.of(), List.of());
+                default -> throw e;
+            };
+        }
     }
 
     /** By the short form of the principal. */

@@ -38,6 +38,7 @@ import io.gokafka.api.request.DescribeNewTopicConfig;
 import io.gokafka.api.request.DescribeProducers;
 import io.gokafka.api.request.DescribeQuotas;
 import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.request.ElectLeader;
@@ -95,6 +96,7 @@ record RequestRules(TopicRules topics, FeatureRules features) {
                     DescribeReplicas _,
                     ListReassignments _,
                     DescribeAcls _,
+                    DescribeRevocations _,
                     DescribeUsers _,
                     CheckAccess _ -> who.needs(cluster(DESCRIBE)).ask(request);
             case DescribeNewTopicConfig r ->

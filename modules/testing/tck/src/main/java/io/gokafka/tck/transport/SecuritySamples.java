@@ -6,6 +6,7 @@ import io.gokafka.api.request.AlterUser;
 import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.DescribeAcls;
 import io.gokafka.api.request.DescribeQuotas;
+import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.request.DescribeUsers;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
@@ -39,6 +40,8 @@ final class SecuritySamples {
                 new Sample(
                         new AlterAcls(List.of(READ, DENY), List.of(AclFilter.ALL, AclFilter.of(DENY))),
                         new AlterAcls.Result(List.of(DENY))),
+                new Sample(
+                        new DescribeRevocations(), new DescribeRevocations.Result(List.of(READ), List.of("billing"))),
                 new Sample(new DescribeAcls(AclFilter.of(READ)), new DescribeAcls.Result(List.of(READ, DENY))),
                 new Sample(
                         new CheckAccess("billing", "10.0.0.1", Right.group(Operation.DELETE, "g")),
