@@ -2,6 +2,7 @@
 rem gokafka's launcher for Windows. Environment:
 rem   JAVA_HOME          a JDK 25 or newer; by default the JDK on PATH, or a JDK in a usual folder
 rem   GOKAFKA_JVM_OPTS   JVM options, added after the ones below
+rem   GOKAFKA_BROKER_JVM_OPTS   the same for brokers only
 rem   GOKAFKA_HEAP       a broker's largest heap; by default 512m
 rem The script's own variables do not begin with GOKAFKA_, because a broker takes such variables for settings.
 setlocal DisableDelayedExpansion
@@ -26,13 +27,16 @@ set "_broker=-Xmx%_heap% -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryErro
 set "_options=-XX:TieredStopAtLevel=1"
 if "%~1"=="server" set "_options=%_broker%"
 if "%~1"=="join" set "_options=%_broker%"
+set "_own="
+if "%~1"=="server" set "_own=%GOKAFKA_BROKER_JVM_OPTS%"
+if "%~1"=="join" set "_own=%GOKAFKA_BROKER_JVM_OPTS%"
 
 rem link.sh bakes the options of the first three lines into the images of the other platforms.
 set "_options=%_options% --add-modules=ALL-DEFAULT,ALL-MODULE-PATH --sun-misc-unsafe-memory-access=allow"
 set "_options=%_options% --enable-native-access=io.gokafka.broker,com.github.luben.zstd_jni,org.xerial.snappy,org.lz4.java"
 set "_options=%_options% -Djgroups.use.jdk_logger=true"
 set "_options=%_options% -Dio.netty.jfr.enabled=false -Dgokafka.default.storage=file"
-"%_jdk%\bin\java.exe" %_options% %GOKAFKA_JVM_OPTS% -p "%_home%\boot" "-Dgokafka.home=%_home%" -m io.gokafka.cli/io.gokafka.cli.Main %*
+"%_jdk%\bin\java.exe" %_options% %GOKAFKA_JVM_OPTS% %_own% -p "%_home%\boot" "-Dgokafka.home=%_home%" -m io.gokafka.cli/io.gokafka.cli.Main %*
 exit /b %ERRORLEVEL%
 
 rem Calls a label for each subfolder of a folder, with that subfolder as the candidate.

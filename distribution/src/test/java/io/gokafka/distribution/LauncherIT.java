@@ -3,6 +3,7 @@ package io.gokafka.distribution;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.kit.process.Image;
@@ -12,8 +13,11 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LauncherIT {
     @Test
@@ -87,6 +91,50 @@ class LauncherIT {
 
         assertEquals(3, result.exit(), result.err());
         assertTrue(result.err().contains("out of memory"), result.err());
+    }
+
+    @Test
+    void theOptionsOfBrokersReachNoCommand(@TempDir Path directory) throws Exception {
+        Map<String, String> options = Map.of("GOKAFKA_BROKER_JVM_OPTS", "-XX:+NoSuchOption");
+
+        assertEquals(0, Image.built().run(directory, options, "version").exit());
+        assertTrue(Image.built().run(directory, options, "server").err().contains("NoSuchOption"));
+    }
+
+    /** Each file is a directory, and each directory lies below a file. */
+    @ParameterizedTest
+    @CsvSource({
+        "--config, folder, name a file|folder",
+        "--data-dir, file/data, choose another path",
+        "--set, audit-log=folder, name a file",
+        "--set, initial-users-file=folder, name a file"
+    })
+    void aFailedFileOperationSaysWhyAndWhatToDo(String flag, String value, String remedy, @TempDir Path directory)
+            throws Exception {
+        Files.createDirectory(directory.resolve("folder"));
+        Files.createFile(directory.resolve("file"));
+
+        var result = Image.built()
+                .run(
+                        directory,
+                        Map.of(),
+                        "server",
+                        flag,
+                        value,
+                        "--set",
+                        "security=allowed",
+                        "--grpc-addr",
+                        "127.0.0.1:0",
+                        "--kafka-addr",
+                        "127.0.0.1:0",
+                        "--http-addr",
+                        "127.0.0.1:0",
+                        "--raft-addr",
+                        "127.0.0.1:" + freePort());
+
+        assertEquals(2, result.exit(), result.err());
+        assertTrue(Pattern.compile(remedy).matcher(result.err()).find(), result.err());
+        assertFalse(result.err().contains("Exception"), result.err());
     }
 
     private static int freePort() throws IOException {

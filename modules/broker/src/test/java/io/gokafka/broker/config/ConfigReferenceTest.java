@@ -51,7 +51,7 @@ class ConfigReferenceTest {
         3. The **environment**: `GOKAFKA_` and the key in upper case, with `_` for `-` and `.`. So `GOKAFKA_GRPC_ADDR` sets `grpc-addr`.
         4. The **command line**: `--set KEY=VALUE`, and then flags such as `--id`.
 
-        An unknown key or an invalid value stops the start. These variables are not settings: `GOKAFKA_HEAP`, `GOKAFKA_MEMORY`, `GOKAFKA_JVM_OPTS`,
+        An unknown key or an invalid value stops the start. These variables are not settings: `GOKAFKA_HEAP`, `GOKAFKA_MEMORY`, `GOKAFKA_JVM_OPTS`, `GOKAFKA_BROKER_JVM_OPTS`,
         `GOKAFKA_HOME`, `GOKAFKA_CONFIG`, `GOKAFKA_BOOTSTRAP_SERVER`, `GOKAFKA_COMMAND_CONFIG`, `GOKAFKA_CONTEXT`, `GOKAFKA_YES`,
         `GOKAFKA_DEBUG`, and those that Kubernetes sets for a service.
         A transport's keys exist only while `transports` selects the plugin. The keys of an installed storage or consensus that is not in use cause only a warning.

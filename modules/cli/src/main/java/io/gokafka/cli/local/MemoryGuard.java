@@ -58,7 +58,7 @@ final class MemoryGuard {
         for (int i = 0; cause != null && i < MOST_CAUSES; i++) {
             if (cause instanceof OutOfMemoryError) {
                 err.println("gokafka: the broker ends, as it is out of memory: " + cause.getMessage()
-                        + "; GOKAFKA_JVM_OPTS=-XX:MaxDirectMemorySize=512m gives it more for buffers");
+                        + "; GOKAFKA_BROKER_JVM_OPTS=-XX:MaxDirectMemorySize=512m gives it more for buffers");
                 err.flush();
                 end.run();
                 return;

@@ -17,8 +17,13 @@ public final class EnvironmentNames {
     private static final String PREFIX = "GOKAFKA_";
 
     /** What the launcher reads. */
-    private static final Set<String> LAUNCHER =
-            Set.of("GOKAFKA_HOME", "GOKAFKA_JVM_OPTS", "GOKAFKA_HEAP", "GOKAFKA_MEMORY", "GOKAFKA_AOT_TRAIN");
+    private static final Set<String> LAUNCHER = Set.of(
+            "GOKAFKA_HOME",
+            "GOKAFKA_JVM_OPTS",
+            "GOKAFKA_BROKER_JVM_OPTS",
+            "GOKAFKA_HEAP",
+            "GOKAFKA_MEMORY",
+            "GOKAFKA_AOT_TRAIN");
 
     /** What Kubernetes sets of every service in each container, behind the service's name: {@code GOKAFKA_0_SERVICE_HOST} of gokafka-0. */
     private static final String SERVICE_HOST = "_SERVICE_HOST";

@@ -29,7 +29,7 @@ import io.gokafka.cli.local.BrokerProcess;
                 an empty `--data-dir`.
 
                 The heap is at most 512 MiB, or [follows the memory limit](docs/reference/limits.md#the-heap) of a
-                container. `GOKAFKA_HEAP=2g` sets the heap, and `GOKAFKA_JVM_OPTS` adds JVM options.
+                container. `GOKAFKA_HEAP=2g` sets the heap, and `GOKAFKA_BROKER_JVM_OPTS` adds JVM options. Those in `GOKAFKA_JVM_OPTS` reach every command too.
                 """)
 public final class ServerCommand implements Command {
     @ParametersDelegate
