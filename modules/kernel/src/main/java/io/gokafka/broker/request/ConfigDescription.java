@@ -38,6 +38,10 @@ import java.util.stream.Stream;
  * <p>Threading: safe for use by several threads.
  */
 public final class ConfigDescription implements Handler<DescribeConfig, DescribeConfig.Result> {
+    /** An internal topic keeps the latest state for good, in snapshots. These are Kafka's words for that. */
+    private static final Map<String, String> OF_INTERNAL_TOPICS =
+            Map.of("cleanup.policy", "compact", "retention.ms", "-1", "retention.bytes", "-1");
+
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final BrokerSettings settings;
@@ -65,9 +69,12 @@ public final class ConfigDescription implements Handler<DescribeConfig, Describe
                 .topic(name)
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.UNKNOWN_TOPIC, "topic '" + name + "' does not exist: gokafka topics list shows all"));
-        return topic(
-                topic.configs(),
-                topic.isInternal() ? BrokerConfigs.NONE : metadata.image().brokerConfigs());
+        if (topic.isInternal()) {
+            Map<String, String> own = new TreeMap<>(topic.configs());
+            own.putAll(OF_INTERNAL_TOPICS);
+            return topic(own, BrokerConfigs.NONE);
+        }
+        return topic(topic.configs(), metadata.image().brokerConfigs());
     }
 
     DescribeNewTopicConfig.Result ofNewTopic(DescribeNewTopicConfig request) {

@@ -200,7 +200,13 @@ public final class Authorizer implements Rights {
         return Failure.of(
                 code,
                 Printable.message("user '" + client.session().user() + "' lacks the right " + shortened(right)
-                        + "; an administrator gives it by 'gokafka acls allow'"));
+                        + remedy(client, right)));
+    }
+
+    private String remedy(RequestContext client, Right right) {
+        return !hasAll(client) && isDenied(client, right)
+                ? "; a deny ACL for the user or one of its groups overrides all others, and 'gokafka acls check' shows an administrator which"
+                : "; an administrator gives it by 'gokafka acls allow'";
     }
 
     /** One long name can stand for very many parts of a request. */

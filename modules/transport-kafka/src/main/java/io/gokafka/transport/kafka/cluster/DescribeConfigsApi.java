@@ -81,7 +81,7 @@ final class DescribeConfigsApi extends AbstractApi<DescribeConfigsRequestData> {
             DescribeConfigsRequestData wanted,
             Call call) {
         return Answers.attempt(() -> requests.submit(read(resource, brokers), call.context()))
-                .thenApply(settings -> configs(resource, all(resource, settings.entries()), wanted));
+                .thenApply(settings -> configs(resource, all(resource, settings.entries(), brokers), wanted));
     }
 
     /** Without a broker's number, only the values that were set for the cluster. */
@@ -140,10 +140,16 @@ final class DescribeConfigsApi extends AbstractApi<DescribeConfigsRequestData> {
         return new ConfigTarget(resource.resourceType(), resource.resourceName()).broker(brokers);
     }
 
-    private static Stream<DescribeConfig.Entry> all(DescribeConfigsResource resource, List<DescribeConfig.Entry> own) {
+    private static Stream<DescribeConfig.Entry> all(
+            DescribeConfigsResource resource, List<DescribeConfig.Entry> own, Supplier<KafkaBrokers> brokers) {
         return isBroker(resource)
                 ? Stream.concat(
-                        own.stream(), KafkaBrokerConfigs.of(Integer.parseInt(resource.resourceName()), own).stream())
+                        own.stream(),
+                        KafkaBrokerConfigs.of(
+                                Integer.parseInt(resource.resourceName()),
+                                own,
+                                brokers.get().count())
+                                .stream())
                 : own.stream();
     }
 

@@ -86,15 +86,31 @@ final class KafkaBrokerConfigs {
      *
      * @param node the broker's number
      * @param settings its settings by our names; what is not among them is left out, as those of a plugin that is not in use
+     * @param brokers how many the cluster has
      */
-    static List<DescribeConfig.Entry> of(int node, List<DescribeConfig.Entry> settings) {
-        Map<String, DescribeConfig.Entry> own =
-                settings.stream().collect(Collectors.toMap(DescribeConfig.Entry::name, Function.identity()));
+    static List<DescribeConfig.Entry> of(int node, List<DescribeConfig.Entry> settings, int brokers) {
+        Map<String, DescribeConfig.Entry> own = settings.stream()
+                .collect(Collectors.toMap(DescribeConfig.Entry::name, entry -> effective(entry, brokers)));
         Stream<DescribeConfig.Entry> ours =
                 ROWS.stream().flatMap(row -> Optional.ofNullable(own.get(row.own())).map(row::of).stream());
         return Stream.of(ours, FIXED.stream(), numbers(node), folder(own).stream(), new ListenerConfigs(own).entries())
                 .flatMap(Function.identity())
                 .toList();
+    }
+
+    /** Tools create topics with the default factor that they read here, and a small cluster rejects more replicas than it has brokers. */
+    private static DescribeConfig.Entry effective(DescribeConfig.Entry entry, int brokers) {
+        if (!entry.name().equals("default-replication-factor")) {
+            return entry;
+        }
+        return new DescribeConfig.Entry(
+                entry.name(),
+                entry.value().map(factor -> Long.toString(Math.min(Quantities.number(factor), Math.max(1, brokers)))),
+                entry.source(),
+                entry.type(),
+                entry.readOnly(),
+                entry.documentation(),
+                entry.fallbacks());
     }
 
     private static Stream<DescribeConfig.Entry> numbers(int node) {

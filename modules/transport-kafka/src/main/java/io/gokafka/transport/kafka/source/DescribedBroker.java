@@ -77,12 +77,19 @@ record DescribedBroker(Map<String, String> values, Set<String> hidden) {
 
     private List<SourceBroker.Listener> listeners() {
         List<String> ofControllers = names("controller.listener.names").toList();
-        return Stream.concat(names("listeners"), names("advertised.listeners"))
+        List<String> ofBrokers = Stream.concat(
+                        names("inter.broker.listener.name"), names("control.plane.listener.name"))
+                .toList();
+        List<String> all = Stream.concat(names("listeners"), names("advertised.listeners"))
                 .map(each -> each.replaceFirst(":.*", ""))
                 .distinct()
                 .filter(name -> !ofControllers.contains(name))
-                .map(this::listener)
                 .toList();
+        // Clients share the brokers' own listener only if there is no other.
+        List<String> ofClients =
+                all.stream().filter(name -> !ofBrokers.contains(name)).toList();
+        return (ofClients.isEmpty() ? all : ofClients)
+                .stream().map(this::listener).toList();
     }
 
     private SourceBroker.Listener listener(String name) {

@@ -58,7 +58,7 @@ class KafkaBrokerConfigsTest {
     void whatIsAlwaysSoIsToldAndWhatIsNotThereIsLeftOut() {
         assertEquals("4096", value("offset.metadata.max.bytes"));
         assertEquals(Optional.empty(), find("num.partitions"));
-        assertTrue(KafkaBrokerConfigs.of(3, OWN).stream().allMatch(DescribeConfig.Entry::readOnly));
+        assertTrue(KafkaBrokerConfigs.of(3, OWN, 3).stream().allMatch(DescribeConfig.Entry::readOnly));
     }
 
     private static String value(String name) {
@@ -66,7 +66,7 @@ class KafkaBrokerConfigsTest {
     }
 
     private static Optional<DescribeConfig.Entry> find(String name) {
-        return KafkaBrokerConfigs.of(3, OWN).stream()
+        return KafkaBrokerConfigs.of(3, OWN, 3).stream()
                 .filter(entry -> entry.name().equals(name))
                 .findFirst();
     }

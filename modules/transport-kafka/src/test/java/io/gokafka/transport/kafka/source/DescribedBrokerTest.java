@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DescribedBrokerTest {
     private static final String OPEN = "allow.everyone.if.no.acl.found";
@@ -50,6 +52,17 @@ class DescribedBrokerTest {
                                 "listener.name.iam.sasl.enabled.mechanisms",
                                 "AWS_MSK_IAM"))
                         .listeners());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'INTERNAL://:1,CLIENTS://:2', CLIENTS", "INTERNAL://:1, INTERNAL"})
+    void theInterBrokerListenerIsForClientsOnlyIfThereIsNoOther(String listeners, String ofClients) {
+        SourceBroker broker =
+                of(Map.of(AUTHORIZER, "", "listeners", listeners, "inter.broker.listener.name", "internal"));
+
+        assertEquals(
+                List.of(ofClients),
+                broker.listeners().stream().map(SourceBroker.Listener::name).toList());
     }
 
     @Test
