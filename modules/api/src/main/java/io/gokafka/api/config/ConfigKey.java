@@ -39,13 +39,7 @@ public record ConfigKey<T>(
 
     /** True or false, in any letter case. */
     public static ConfigKey<Boolean> flag(String name, boolean defaultValue, String description) {
-        return new ConfigKey<>(
-                name, Boolean.toString(defaultValue), "true, false", description, text -> switch (text.toLowerCase(
-                        Locale.ROOT)) {
-                    case "true" -> true;
-                    case "false" -> false;
-                    default -> throw new IllegalArgumentException("'" + text + "' is neither true nor false");
-                });
+        return new ConfigKey<>(name, Boolean.toString(defaultValue), "true, false", description, Quantities::flag);
     }
 
     /** A whole number within bounds, both included. */

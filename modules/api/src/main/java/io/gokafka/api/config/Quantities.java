@@ -7,13 +7,26 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers, amounts of bytes and time spans as people write them. */
+/** Booleans, numbers, sizes and time spans as people write them. Settings read their values here, wherever they are set. */
 public final class Quantities {
-    private static final Pattern FORM = Pattern.compile("(-?[0-9]{1,18})\\s*([A-Za-z]*)");
+    private static final Pattern FORM = Pattern.compile("([-+]?[0-9]{1,19})\\s*([A-Za-z]*)");
     private static final Duration LONG = Duration.ofSeconds(10);
     private static final long LARGE = 1 << 20;
 
     private Quantities() {}
+
+    /**
+     * {@code true} or {@code false}, in any letter case, as Kafka reads them.
+     *
+     * @throws IllegalArgumentException for any other text
+     */
+    public static boolean flag(String text) {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw new IllegalArgumentException("'" + text + "' is neither true nor false");
+        };
+    }
 
     /** A plain whole number. */
     public static long number(String text) {
@@ -136,6 +149,9 @@ public final class Quantities {
         Matcher form = FORM.matcher(text.strip());
         if (!form.matches()) {
             throw new IllegalArgumentException("'" + text + "' is not " + what);
+        }
+        if (new BigInteger(form.group(1)).bitLength() >= Long.SIZE) {
+            throw new IllegalArgumentException("'" + text + "' is too large");
         }
         return form;
     }

@@ -4,10 +4,11 @@ import io.gokafka.api.stability.Internal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Recognises the syntax of other file formats in a setting's value. Pure. */
+/** Recognises slips in a setting's value: the syntax of other file formats, and missing units. Pure. */
 @Internal
 public final class ValueSlips {
     private static final Pattern QUOTED = Pattern.compile("(?s)[\"'\u201c\u201e\u2018].*[\"'\u201c\u201d\u2019]");
+    private static final Pattern SMALL_NUMBER = Pattern.compile("\\s*\\+?[1-9]\\d{0,2}\\s*");
     private static final Pattern COMMENT = Pattern.compile("\\s(#|//|;)");
 
     private static final Pattern SPACED_KEY =
@@ -27,6 +28,24 @@ public final class ValueSlips {
     public static Optional<String> quotes(String value) {
         return QUOTED.matcher(value).matches()
                 ? Optional.of("the quotes are part of the value, so write it without them")
+                : Optional.empty();
+    }
+
+    /** A warning if a retention is a bare number below 1,000, which is read as milliseconds. */
+    public static Optional<String> bareMillis(String setting, String value) {
+        return bare(setting, value, "milliseconds", "d");
+    }
+
+    /** A warning if a large size is a bare number below 1,000, which is read as bytes. */
+    public static Optional<String> bareBytes(String setting, String value) {
+        return bare(setting, value, "bytes", "GiB");
+    }
+
+    private static Optional<String> bare(String setting, String value, String unit, String likelyUnit) {
+        String number = value.strip();
+        return SMALL_NUMBER.matcher(value).matches()
+                ? Optional.of(setting + " is read as " + number + " " + unit + "; if you meant more, add a unit, as in "
+                        + number + likelyUnit)
                 : Optional.empty();
     }
 

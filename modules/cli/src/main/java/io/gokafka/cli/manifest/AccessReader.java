@@ -59,9 +59,7 @@ final class AccessReader {
                 entry.place(),
                 name,
                 password,
-                user.find("has-password")
-                        .filter(flag -> flag.oneOf("true", "false").equals("true"))
-                        .isPresent(),
+                user.find("has-password").filter(Yaml::flag).isPresent(),
                 Stream.concat(
                                 user.section("allow").items().stream().flatMap(rule -> acls(name, rule)),
                                 user.section("deny").items().stream()
@@ -119,7 +117,7 @@ final class AccessReader {
                         Acl.ANY,
                         operation,
                         type,
-                        type == ResourceType.CLUSTER && resource.text().equals("true")
+                        type == ResourceType.CLUSTER && resource.text().equalsIgnoreCase("true")
                                 ? ResourceType.CLUSTER_NAME
                                 : resource.text())
                 .withPrincipal(Principals.parse(user));

@@ -106,7 +106,7 @@ public final class ManifestReader {
         QueueKeys.SETTINGS.forEach((key, name) ->
                 queue.find(key).ifPresent(value -> settings.put(name, groupValue(name, value))));
         queue.find(QueueKeys.ORDERED_BY_KEY)
-                .map(value -> Boolean.parseBoolean(value.oneOf("true", "false")))
+                .map(Yaml::flag)
                 .ifPresent(isOrdered ->
                         settings.put(QueueKeys.ORDERING, isOrdered ? QueueKeys.BY_KEY : QueueKeys.UNORDERED));
         for (Yaml.Entry setting : queue.section("config").entries()) {

@@ -1,5 +1,6 @@
 package io.gokafka.cli.manifest;
 
+import io.gokafka.api.config.Quantities;
 import io.gokafka.cli.args.Suggestions;
 import java.util.List;
 import java.util.Optional;
@@ -31,11 +32,15 @@ sealed interface Yaml {
 
     default int number(int least, int most) {
         String text = text();
-        if (!text.matches("\\d{1,9}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
+        if (!text.matches("\\+?\\d{1,9}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
             throw place().mistake(
                             "'" + text + "' is not allowed; allowed are whole numbers from " + least + " to " + most);
         }
         return Integer.parseInt(text);
+    }
+
+    default boolean flag() {
+        return place().parsed(() -> Quantities.flag(text()));
     }
 
     default String oneOf(String... words) {

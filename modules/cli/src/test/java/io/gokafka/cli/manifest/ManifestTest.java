@@ -41,6 +41,15 @@ final class ManifestTest {
     }
 
     @Test
+    void booleansAndNumbersHaveTheSpellingsOfKafkaAndYaml() throws IOException {
+        assertEquals(
+                read(
+                        "{topics: {a: {partitions: 2}}, queues: {q: {ordered-by-key: true}}, users: {u: {has-password: true}}}"),
+                read(
+                        "{topics: {a: {partitions: +2}}, queues: {q: {ordered-by-key: TRUE}}, users: {u: {has-password: True}}}"));
+    }
+
+    @Test
     void nullIsNoValueButMayBeAName() throws IOException {
         assertEquals(
                 read("{topics: {a: , b: {config: }}, queues: {q: }}"),

@@ -17,7 +17,6 @@ import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,7 +73,7 @@ public final class DynamicSettings {
                     "Whether topics can be deleted. Only for the whole cluster.",
                     "true",
                     Optional.empty(),
-                    text -> matching("true|false", text.toLowerCase(Locale.ROOT))),
+                    text -> Boolean.toString(Quantities.flag(text))),
             number(
                     CONNECTIONS,
                     1,
@@ -193,9 +192,9 @@ public final class DynamicSettings {
                 Integer.toString(usual),
                 Optional.of(inFile).filter(key -> !key.isEmpty()),
                 text -> {
-                    int value = name.endsWith(".ms") && !text.matches("\\d+")
+                    int value = name.endsWith(".ms")
                             ? Math.toIntExact(Quantities.duration(text).toMillis())
-                            : Integer.parseInt(text);
+                            : Math.toIntExact(Quantities.number(text));
                     if (value < min) {
                         throw new IllegalArgumentException("it is out of range");
                     }

@@ -43,7 +43,10 @@ final class ConfigDecisions {
         }
         for (Change change : request.changes()) {
             switch (change.operation()) {
-                case SET -> configs.put(TopicSetting.named(change.name()).name(), value(change));
+                case SET ->
+                    configs.put(
+                            TopicSetting.named(change.name()).name(),
+                            TopicSetting.stored(change.name(), value(change)));
                 // Of any name, as in Apache Kafka: tools take back what this broker does not have.
                 case DELETE -> configs.remove(change.name());
                 case APPEND, SUBTRACT ->

@@ -15,6 +15,7 @@ import io.gokafka.broker.metadata.ClusterRecord.PartitionsAdded;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.topic.TopicSetting;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -40,8 +41,12 @@ final class TopicDecisions {
                 ? factor(request, defaults)
                 : replicas.getFirst().size();
         ConfigDecisions.check(request.name(), request.configs(), image);
-        TopicCreated topic =
-                new TopicCreated(request.name(), TopicIds.create(request.name()), factor, request.configs(), replicas);
+        TopicCreated topic = new TopicCreated(
+                request.name(),
+                TopicIds.create(request.name()),
+                factor,
+                TopicSetting.stored(request.configs()),
+                replicas);
         return request.validateOnly() ? Decision.unchanged(topic) : decision(List.of(topic), topic);
     }
 

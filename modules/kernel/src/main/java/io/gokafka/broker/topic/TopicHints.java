@@ -1,5 +1,6 @@
 package io.gokafka.broker.topic;
 
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.DescribeConfig;
 import java.util.List;
 import java.util.function.Consumer;
@@ -65,15 +66,25 @@ final class TopicHints {
         DescribeConfig.Type type = max == Long.MAX_VALUE ? DescribeConfig.Type.LONG : DescribeConfig.Type.INT;
         String allowed = min == max ? usual : min + " to " + max;
         return hint(name, type, allowed, usual, why, text -> {
-            long value = Long.parseLong(text);
+            long value = plainNumber(name, text);
             if (value < min || value > max) {
                 throw new IllegalArgumentException("it is out of range");
             }
         });
     }
 
+    /** Times and sizes may have units, as in the settings that take effect. */
+    static long plainNumber(String name, String text) {
+        if (name.endsWith(".ms")) {
+            return Quantities.duration(text).toMillis();
+        }
+        return name.endsWith(".bytes") ? Quantities.bytes(text) : Quantities.number(text);
+    }
+
     private static TopicSetting flag(String name, String usual, String why) {
-        return hint(name, DescribeConfig.Type.BOOLEAN, "true, false", usual, why, Pattern.compile("true|false"));
+        return hint(name, DescribeConfig.Type.BOOLEAN, "true, false", usual, why, text -> {
+            var _ = Quantities.flag(text);
+        });
     }
 
     private static TopicSetting replicas(String name) {

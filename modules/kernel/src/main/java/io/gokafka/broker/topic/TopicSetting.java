@@ -4,11 +4,13 @@ import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.stability.Unstable;
+import io.gokafka.broker.dynamic.DynamicSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -129,6 +131,32 @@ public record TopicSetting(
             case BOOLEAN -> plain.toLowerCase(Locale.ROOT);
             case STRING -> plain;
         };
+    }
+
+    /** A value as it is stored. In some settings, earlier versions read neither {@code TRUE} nor a unit, and would not open the topic. */
+    public static String stored(String name, String value) {
+        TopicSetting setting = TopicSettings.BY_NAME.get(name);
+        if (setting == null) {
+            return value;
+        }
+        return switch (setting.type) {
+            case BOOLEAN -> value.toLowerCase(Locale.ROOT);
+            case INT, LONG -> hasEffect(name) ? value : setting.withoutHintsUnit(value);
+            default -> value;
+        };
+    }
+
+    private String withoutHintsUnit(String value) {
+        var _ = apply(DynamicSettings.USUAL_TOPIC, value);
+        refuseAmbiguous(name, value);
+        return Long.toString(TopicHints.plainNumber(name, value));
+    }
+
+    /** The same for all of a topic's settings. */
+    public static Map<String, String> stored(Map<String, String> configs) {
+        Map<String, String> stored = new TreeMap<>(configs);
+        stored.replaceAll(TopicSetting::stored);
+        return stored;
     }
 
     /** The size that holds may be lower than the size that was set. */

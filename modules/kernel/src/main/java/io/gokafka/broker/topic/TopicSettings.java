@@ -220,7 +220,7 @@ final class TopicSettings {
             "Whether requests to delete the topic or its records are refused. Retention and compaction go on.",
             _ -> "false",
             (config, text) -> {
-                var _ = isTrue(text);
+                var _ = Quantities.flag(text);
                 return config;
             });
 
@@ -367,21 +367,14 @@ final class TopicSettings {
                 "true, false",
                 documentation,
                 config -> Boolean.toString(value.test(config.tiering())),
-                (config, text) -> config.with(change.apply(config.tiering(), isTrue(text))));
-    }
-
-    private static boolean isTrue(String text) {
-        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException("it is neither of the two");
-        }
-        return Boolean.parseBoolean(text);
+                (config, text) -> config.with(change.apply(config.tiering(), Quantities.flag(text))));
     }
 
     /** What tools set that name all of Apache Kafka's settings, and is so in any case. */
     private static TopicSetting never(String name, String documentation) {
         return new TopicSetting(
                 name, DescribeConfig.Type.BOOLEAN, "false", documentation, config -> "false", (config, text) -> {
-                    if (!text.equals("false")) {
+                    if (Quantities.flag(text)) {
                         throw new IllegalArgumentException("there is no such thing here");
                     }
                     return config;

@@ -3,9 +3,11 @@ package io.gokafka.cli.command.shared;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.AlterTopicConfig.Operation;
+import io.gokafka.broker.admin.SettingValues;
 import io.gokafka.cli.error.CliException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The flags that change settings. */
@@ -40,6 +42,17 @@ public final class SettingOptions {
                 .forEach((key, value) -> changes.add(new Change(key, Operation.SET, Optional.of(value))));
         deleted.forEach(key -> changes.add(new Change(key, Operation.DELETE, Optional.empty())));
         return changes;
+    }
+
+    /** Warns of values that probably lack their unit. */
+    public void warnOfSlips(Invocation invocation) {
+        warnOfSlips(NameValue.parse("--config", configs), invocation);
+    }
+
+    /** The same for any settings of a topic. */
+    public static void warnOfSlips(Map<String, String> settings, Invocation invocation) {
+        settings.forEach((name, value) -> SettingValues.doubt(name, value)
+                .ifPresent(doubt -> invocation.err().println("warning: " + doubt)));
     }
 
     /** The settings that go back to their defaults. */

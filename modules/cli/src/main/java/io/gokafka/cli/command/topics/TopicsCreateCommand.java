@@ -11,6 +11,7 @@ import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
+import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
@@ -74,6 +75,7 @@ public final class TopicsCreateCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) throws InterruptedException {
         List<String> names = TopicOptions.names(invocation);
         Map<String, String> settings = NameValue.parse("--config", configs);
+        SettingOptions.warnOfSlips(settings, invocation);
         List<List<BrokerId>> places =
                 replicas.stream().map(ids -> BrokerIds.ids("--replicas", ids)).toList();
         if (!places.isEmpty() && (partitions != null || replicationFactor != null)) {

@@ -1,10 +1,12 @@
 package io.gokafka.broker.admin;
 
+import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The values of settings in a form that can be compared, and in words. Pure. */
 public final class SettingValues {
@@ -41,6 +43,14 @@ public final class SettingValues {
             var _ = TopicSetting.named(name).apply(DynamicSettings.USUAL_TOPIC, value);
         }
         TopicSetting.refuseAmbiguous(name, value);
+    }
+
+    /** A warning if the value of a retention or a size, for a topic or for the brokers, probably lacks its unit. */
+    public static Optional<String> doubt(String name, String value) {
+        if (name.endsWith("retention.ms")) {
+            return ValueSlips.bareMillis(name, value);
+        }
+        return name.endsWith("retention.bytes") ? ValueSlips.bareBytes(name, value) : Optional.empty();
     }
 
     /** As {@link #ofTopic}, for a setting of running brokers. */

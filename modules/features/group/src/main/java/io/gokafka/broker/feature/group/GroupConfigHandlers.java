@@ -1,7 +1,9 @@
 package io.gokafka.broker.feature.group;
 
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.AlterGroupConfig;
+import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeConfig.Fallback;
 import io.gokafka.api.request.DescribeConfig.Resource;
@@ -23,7 +25,9 @@ import io.gokafka.broker.request.MetadataBarrier;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.topic.TopicSetting;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -105,7 +109,10 @@ final class GroupConfigHandlers {
         }
         AlterGroupConfig owned = new DeadLetterGrant(
                         authorizer, metadata.image().level())
-                .withOwner(request, metadata.image().groupConfigs().getOrDefault(request.group(), Map.of()), context);
+                .withOwner(
+                        inMillis(request),
+                        metadata.image().groupConfigs().getOrDefault(request.group(), Map.of()),
+                        context);
         if (isPassedOn) {
             store(owned, context);
         } else {
@@ -113,6 +120,26 @@ final class GroupConfigHandlers {
         }
         barrier.await(context);
         return new AlterGroupConfig.Result();
+    }
+
+    /** Times may have a unit, as they may for topics. They are stored as plain milliseconds, which every version reads. */
+    private static AlterGroupConfig inMillis(AlterGroupConfig request) {
+        List<Change> changes = request.changes().stream()
+                .map(change -> new Change(
+                        change.name(), change.operation(), change.value().map(value -> inMillis(change.name(), value))))
+                .toList();
+        return new AlterGroupConfig(request.group(), changes, request.replace(), request.validateOnly());
+    }
+
+    private static String inMillis(String name, String value) {
+        TopicSetting.refuseAmbiguous(name, value);
+        try {
+            return name.endsWith(".ms")
+                    ? Long.toString(Quantities.duration(value).toMillis())
+                    : value;
+        } catch (IllegalArgumentException | ArithmeticException _) {
+            return value; // the setting's own check says what is allowed
+        }
     }
 
     private void store(AlterGroupConfig request, RequestContext context) throws InterruptedException {

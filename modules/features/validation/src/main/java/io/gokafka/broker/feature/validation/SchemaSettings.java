@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.validation;
 
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -9,7 +10,6 @@ import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -112,7 +112,7 @@ public final class SchemaSettings implements TopicSetting.Provider {
                 "Whether each " + part.word() + " must begin with the id of a schema that is registered for the topic."
                         + " A null " + part.word() + " is always accepted.",
                 config -> Boolean.toString(demand(part, config).isOn()),
-                (config, text) -> config.withChecked(switchOf(part), Boolean.toString(flag(text))));
+                (config, text) -> config.withChecked(switchOf(part), Boolean.toString(Quantities.flag(text))));
     }
 
     private static TopicSetting strategy(Part part) {
@@ -125,14 +125,6 @@ public final class SchemaSettings implements TopicSetting.Provider {
                 config -> PACKAGE + demand(part, config).strategy().text(),
                 (config, text) ->
                         config.withChecked(strategyOf(part), strategy(text).name()));
-    }
-
-    private static boolean flag(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new IllegalArgumentException("it is neither of the two");
-        };
     }
 
     private static Strategy strategy(String text) {

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.schedule.topic;
 
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.broker.topic.TopicConfig;
@@ -50,9 +51,7 @@ public final class ScheduleSettings implements TopicSetting.Provider {
     }
 
     private static TopicConfig checkPaused(TopicConfig config, String value) {
-        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException("the value is no boolean");
-        }
+        var _ = Quantities.flag(value);
         return config;
     }
 
