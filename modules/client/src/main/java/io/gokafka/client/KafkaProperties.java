@@ -2,6 +2,7 @@ package io.gokafka.client;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.TextLine;
 import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.security.ClientSecurity;
@@ -207,7 +208,8 @@ record KafkaProperties(Path file, Properties values) {
         try {
             return TextLine.readAll(file).stream().map(TextLine::text).collect(Collectors.joining("\n"));
         } catch (IOException e) {
-            throw new ConfigException(file + (Files.exists(file) ? " cannot be read: " + e : " does not exist"));
+            throw new ConfigException(
+                    file + (Files.exists(file) ? " cannot be read: " + FileErrors.explain(e) : " does not exist"));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.gokafka.api.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.ValueSlips;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class KeyFile {
             throw new ConfigException(file + " cannot be read by the user " + user
                     + "; make a copy for that user by: sudo install -m 600 -o " + user + " " + file + " FOLDER");
         } catch (IOException e) {
-            throw new ConfigException(file + " cannot be read: " + e);
+            throw new ConfigException(file + " cannot be read: " + FileErrors.explain(e));
         }
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.broker.http;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.security.Security;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -138,7 +139,7 @@ final class JettyServer implements HttpServer {
                     + "; stop the process that uses the port, or choose another address of this machine with"
                     + " " + (setting.equals(HttpLimits.SETTING) ? "--http-addr" : "the setting " + setting));
         } catch (IOException e) {
-            throw new ConfigException("cannot listen on " + setting + " " + address + ": " + e);
+            throw new ConfigException("cannot listen on " + setting + " " + address + ": " + FileErrors.explain(e));
         }
     }
 

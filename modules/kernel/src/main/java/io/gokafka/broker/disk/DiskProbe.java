@@ -1,5 +1,6 @@
 package io.gokafka.broker.disk;
 
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.BrokerReport.DiskState;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -66,7 +67,7 @@ public final class DiskProbe implements AutoCloseable {
             LOG.log(
                     hasFailed ? Level.DEBUG : Level.WARNING,
                     "the progress of this disk is not stored: {0}",
-                    e.toString());
+                    FileErrors.explain(e));
             hasFailed = true;
         } finally {
             meter.writing(false);

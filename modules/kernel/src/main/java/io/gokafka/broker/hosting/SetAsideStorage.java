@@ -1,5 +1,6 @@
 package io.gokafka.broker.hosting;
 
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.offline.Folders;
 import io.gokafka.broker.partition.FreeSpace;
@@ -75,7 +76,11 @@ public final class SetAsideStorage {
                 wholeSince = null;
             }
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "cannot delete {0}, which is not needed any more: {1}", place, e.toString());
+            LOG.log(
+                    Level.WARNING,
+                    "cannot delete {0}, which is not needed any more: {1}",
+                    place,
+                    FileErrors.explain(e));
         }
     }
 

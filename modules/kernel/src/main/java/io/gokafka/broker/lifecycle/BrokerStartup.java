@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.ConsensusException;
@@ -329,7 +330,7 @@ public final class BrokerStartup {
         try {
             progress.advance(() -> {});
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "this start is not stored yet: {0}", e.toString());
+            LOG.log(Level.WARNING, "this start is not stored yet: {0}", FileErrors.explain(e));
         }
     }
 

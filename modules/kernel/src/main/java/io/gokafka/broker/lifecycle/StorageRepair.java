@@ -1,5 +1,6 @@
 package io.gokafka.broker.lifecycle;
 
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.datadir.DataDirectory;
@@ -83,7 +84,8 @@ final class StorageRepair {
                             + " again for a day, or the disk is full");
         } catch (IOException e) {
             throw new StorageException(found + "; it cannot be set aside, so that this broker gets everything from the"
-                    + " others (" + e + "): move all that is in " + folder + " elsewhere, and start again");
+                    + " others (" + FileErrors.explain(e) + "): move all that is in " + folder
+                    + " elsewhere, and start again");
         }
     }
 

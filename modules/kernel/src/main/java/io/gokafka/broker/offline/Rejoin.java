@@ -3,6 +3,7 @@ package io.gokafka.broker.offline;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
@@ -58,7 +59,8 @@ public final class Rejoin {
             IdentityFile.syncDirectory(directory);
             return place;
         } catch (IOException e) {
-            throw new StorageException("the data in " + directory + " is not set aside yet: " + e, e);
+            throw new StorageException(
+                    "the data in " + directory + " is not set aside yet: " + FileErrors.explain(e), e);
         }
     }
 
@@ -102,7 +104,8 @@ public final class Rejoin {
             forgetOtherDisks(new ProgressFile(broker.path(), broker.identity().clusterId()));
             return place;
         } catch (IOException e) {
-            throw new StorageException("the data in " + broker.path() + " is not set aside yet: " + e, e);
+            throw new StorageException(
+                    "the data in " + broker.path() + " is not set aside yet: " + FileErrors.explain(e), e);
         }
     }
 
@@ -144,7 +147,7 @@ public final class Rejoin {
             move(place.resolve(IDENTITY), directory);
             Folders.delete(place);
         } catch (IOException e) {
-            throw new StorageException("the data in " + place + " is not restored yet: " + e, e);
+            throw new StorageException("the data in " + place + " is not restored yet: " + FileErrors.explain(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.storage.file;
 
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.StorageException;
@@ -69,7 +70,7 @@ public final class FileStorageProvider implements StorageProvider {
             shared.bulk().close();
             throw new StorageException(
                     "cannot write what the journal in " + context.directory() + " has back to the logs: "
-                            + e.getMessage(),
+                            + FileErrors.explain(e),
                     e);
         }
         return new FileStorage(directories, shared);

@@ -1,5 +1,6 @@
 package io.gokafka.storage.file;
 
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.SalvageListener;
 import io.gokafka.api.storage.StorageException;
@@ -41,7 +42,7 @@ final class LogSalvage {
                 }
             }
         } catch (IOException e) {
-            throw new StorageException("cannot read the log in " + directory + ": " + e.getMessage(), e);
+            throw new StorageException("cannot read the log in " + directory + ": " + FileErrors.explain(e), e);
         }
     }
 

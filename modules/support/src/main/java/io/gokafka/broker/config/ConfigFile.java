@@ -1,6 +1,7 @@
 package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.TextLine;
 import io.gokafka.api.config.ValueSlips;
 import java.io.IOException;
@@ -104,7 +105,7 @@ final class ConfigFile {
             }
             return TextLine.readAll(file);
         } catch (IOException e) {
-            throw new ConfigException("configuration file " + file + " cannot be read: " + e);
+            throw new ConfigException("configuration file " + file + " cannot be read: " + FileErrors.explain(e));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.broker.datadir;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ record ClusterFile(Path file, String clusterId) {
         } catch (IllegalArgumentException | CharacterCodingException e) {
             throw new ConfigException(file + " is damaged (" + e.getMessage() + "): delete the file");
         } catch (IOException e) {
-            throw DiskFault.orMistake(file + " cannot be read: " + e, e);
+            throw DiskFault.orMistake(file + " cannot be read: " + FileErrors.explain(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.datadir;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.broker.config.ConsensusNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ public final class ConsensusFile {
                     ? Optional.empty()
                     : Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
         } catch (IOException e) {
-            throw DiskFault.orMistake(file + " cannot be read: " + e, e);
+            throw DiskFault.orMistake(file + " cannot be read: " + FileErrors.explain(e), e);
         }
     }
 

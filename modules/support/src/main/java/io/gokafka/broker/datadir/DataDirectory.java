@@ -2,6 +2,7 @@ package io.gokafka.broker.datadir;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -79,7 +80,8 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             closeQuietly(channel);
             throw DiskFault.orMistake(
-                    "data directory " + path.toAbsolutePath().normalize() + " cannot be used: " + e, e);
+                    "data directory " + path.toAbsolutePath().normalize() + " cannot be used: " + FileErrors.explain(e),
+                    e);
         } catch (ConfigException e) {
             closeQuietly(channel);
             throw e;
@@ -105,7 +107,8 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             closeQuietly(channel);
             throw DiskFault.orMistake(
-                    "data directory " + path.toAbsolutePath().normalize() + " cannot be used: " + e, e);
+                    "data directory " + path.toAbsolutePath().normalize() + " cannot be used: " + FileErrors.explain(e),
+                    e);
         } catch (ConfigException e) {
             closeQuietly(channel);
             throw e;
@@ -187,7 +190,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             Objects.requireNonNull(lockChannel).truncate(0).force(true);
         } catch (IOException e) {
-            throw DiskFault.orMistake(path.resolve(LOCK_FILE) + " cannot be written: " + e, e);
+            throw DiskFault.orMistake(path.resolve(LOCK_FILE) + " cannot be written: " + FileErrors.explain(e), e);
         }
     }
 
@@ -224,7 +227,8 @@ public final class DataDirectory implements AutoCloseable {
             return folder;
         } catch (IOException e) {
             throw DiskFault.orMistake(
-                    "data directory " + path.toAbsolutePath().normalize() + " cannot be used: " + e, e);
+                    "data directory " + path.toAbsolutePath().normalize() + " cannot be used: " + FileErrors.explain(e),
+                    e);
         }
     }
 

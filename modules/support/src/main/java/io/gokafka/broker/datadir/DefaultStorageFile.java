@@ -1,5 +1,6 @@
 package io.gokafka.broker.datadir;
 
+import io.gokafka.api.config.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ public final class DefaultStorageFile {
                     ? FALLBACK
                     : new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
-            throw DiskFault.orMistake(file + " cannot be read: " + e, e);
+            throw DiskFault.orMistake(file + " cannot be read: " + FileErrors.explain(e), e);
         }
     }
 

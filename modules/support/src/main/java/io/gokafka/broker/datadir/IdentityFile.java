@@ -3,6 +3,7 @@ package io.gokafka.broker.datadir;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.support.PortableFiles;
 import java.io.IOException;
 import java.io.StringReader;
@@ -127,7 +128,7 @@ public final class IdentityFile {
             PortableFiles.rename(temporary, file);
             syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
         } catch (IOException e) {
-            throw DiskFault.orMistake(file + " cannot be written: " + e, e);
+            throw DiskFault.orMistake(file + " cannot be written: " + FileErrors.explain(e), e);
         }
     }
 

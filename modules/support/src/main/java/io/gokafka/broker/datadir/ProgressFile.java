@@ -2,6 +2,7 @@ package io.gokafka.broker.datadir;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.BrokerReport.DiskMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -74,7 +75,7 @@ public record ProgressFile(Path directory, String clusterId) {
                     ? parse(parts[1].lines().toList())
                     : Optional.empty();
         } catch (IOException e) {
-            throw DiskFault.orMistake(file + " cannot be read: " + e, e);
+            throw DiskFault.orMistake(file + " cannot be read: " + FileErrors.explain(e), e);
         }
     }
 

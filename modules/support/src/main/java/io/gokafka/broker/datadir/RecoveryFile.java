@@ -1,5 +1,6 @@
 package io.gokafka.broker.datadir;
 
+import io.gokafka.api.config.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public enum RecoveryFile {
         try {
             return Files.notExists(file) ? Optional.empty() : Optional.of(Files.readString(file));
         } catch (IOException e) {
-            throw DiskFault.orMistake(file + " cannot be read: " + e, e);
+            throw DiskFault.orMistake(file + " cannot be read: " + FileErrors.explain(e), e);
         }
     }
 
@@ -56,7 +57,7 @@ public enum RecoveryFile {
                 IdentityFile.syncDirectory(directory);
             }
         } catch (IOException e) {
-            throw DiskFault.orMistake(in(directory) + " cannot be deleted: " + e, e);
+            throw DiskFault.orMistake(in(directory) + " cannot be deleted: " + FileErrors.explain(e), e);
         }
     }
 }

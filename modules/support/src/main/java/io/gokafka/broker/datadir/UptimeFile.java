@@ -1,5 +1,6 @@
 package io.gokafka.broker.datadir;
 
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.clock.ClusterClock;
 import io.gokafka.broker.clock.Uptime;
@@ -83,7 +84,7 @@ public final class UptimeFile {
             Span all = spans.get(0);
             return Optional.of(new Uptime(all.start(), all.end(), spans.get(1), spans.subList(2, spans.size())));
         } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
-            LOG.log(Level.WARNING, "{0} cannot be read, and is begun anew: {1}", file, e.toString());
+            LOG.log(Level.WARNING, "{0} cannot be read, and is begun anew: {1}", file, FileErrors.explain(e));
             return Optional.empty();
         }
     }

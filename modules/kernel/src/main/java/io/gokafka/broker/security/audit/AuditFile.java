@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.LineFormat;
@@ -57,8 +58,8 @@ public final class AuditFile implements AutoCloseable {
         try {
             files.append(new byte[0]);
         } catch (IOException e) {
-            throw new ConfigException(
-                    "audit-log " + file + " cannot be written: " + e + "; name a file in a folder that exists");
+            throw new ConfigException("audit-log " + file + " cannot be written: " + FileErrors.explain(e)
+                    + "; name a file in a folder that exists");
         }
     }
 
@@ -120,7 +121,7 @@ public final class AuditFile implements AutoCloseable {
                         failing ? Level.DEBUG : Level.ERROR,
                         "audit-log {0} cannot be written: {1}",
                         files.file(),
-                        e.toString());
+                        FileErrors.explain(e));
                 failing = true;
             }
         }

@@ -3,6 +3,7 @@ package io.gokafka.broker.security.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.TextLine;
 import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.ErrorCode;
@@ -84,7 +85,7 @@ public final class Users {
         } catch (IllegalArgumentException e) {
             throw new ConfigException("initial-users-file " + file + " has a wrong line: " + e.getMessage());
         } catch (IOException e) {
-            throw new ConfigException("initial-users-file " + file + " cannot be read: " + e);
+            throw new ConfigException("initial-users-file " + file + " cannot be read: " + FileErrors.explain(e));
         }
     }
 

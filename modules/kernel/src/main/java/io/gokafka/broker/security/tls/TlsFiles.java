@@ -2,6 +2,7 @@ package io.gokafka.broker.security.tls;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.config.TextLine;
 import io.gokafka.api.tls.KeyFile;
@@ -83,7 +84,8 @@ public final class TlsFiles {
                     .findFirst()
                     .orElse("");
         } catch (IOException e) {
-            throw new ConfigException(SecurityKeys.PASSWORD.name() + " " + file + " cannot be read: " + e);
+            throw new ConfigException(
+                    SecurityKeys.PASSWORD.name() + " " + file + " cannot be read: " + FileErrors.explain(e));
         }
     }
 }

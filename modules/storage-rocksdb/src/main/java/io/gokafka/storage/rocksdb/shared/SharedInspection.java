@@ -1,6 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.LogId;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Finding;
 import io.gokafka.api.storage.LogInspection;
@@ -77,7 +78,7 @@ public final class SharedInspection implements StorageInspection {
                             : Replay.run(directory.folder(), checkpoint),
                     shared);
         } catch (IOException e) {
-            throw new StorageException("cannot read the shared log in " + path + ": " + e.getMessage(), e);
+            throw new StorageException("cannot read the shared log in " + path + ": " + FileErrors.explain(e), e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.links.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareSourceSettings;
@@ -192,7 +193,7 @@ public final class LinkSources {
             });
         } catch (IOException e) {
             throw new SourceException.NoAnswer(
-                    "broker '" + kernel.self() + "' cannot read the source's settings: " + e);
+                    "broker '" + kernel.self() + "' cannot read the source's settings: " + FileErrors.explain(e));
         }
     }
 
@@ -215,7 +216,7 @@ public final class LinkSources {
                 files.delete(id);
             }
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the folder {0} cannot be used: {1}", SettingsFiles.FOLDER, e.toString());
+            LOG.log(Level.WARNING, "the folder {0} cannot be used: {1}", SettingsFiles.FOLDER, FileErrors.explain(e));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.links.source;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.request.AskForSourceSettings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Request;
@@ -76,7 +77,8 @@ final class SettingsExchange {
         try {
             settings = files.read(request.id());
         } catch (IOException e) {
-            throw new RequestException(ErrorCode.STORAGE_ERROR, "the source's settings cannot be read: " + e);
+            throw new RequestException(
+                    ErrorCode.STORAGE_ERROR, "the source's settings cannot be read: " + FileErrors.explain(e));
         }
         if (settings.isPresent()) {
             var _ = kernel.peers()
@@ -99,7 +101,8 @@ final class SettingsExchange {
             files.write(id, settings);
         } catch (IOException e) {
             throw new RequestException(
-                    ErrorCode.STORAGE_ERROR, "broker '" + kernel.self() + "' cannot store the source's settings: " + e);
+                    ErrorCode.STORAGE_ERROR,
+                    "broker '" + kernel.self() + "' cannot store the source's settings: " + FileErrors.explain(e));
         }
     }
 
