@@ -83,11 +83,15 @@ final class Kafka {
         try (Admin admin = admin()) {
             get(admin.createTopics(List.of(new NewTopic(name, partitions, (short) 3).configs(configs)))
                     .all());
-            if (cluster.isEmpty()) {
+            if (isApacheKafka()) {
                 awaitLeaders(admin, name, partitions);
             }
         }
         return name;
+    }
+
+    boolean isApacheKafka() {
+        return cluster.isEmpty();
     }
 
     /** Waits until each partition of a topic has a leader. Apache Kafka needs this after a creation, and gokafka does not. */

@@ -56,7 +56,9 @@ final class Queue implements AutoCloseable {
     void createTopic(String topic, int partitions, Map<String, String> configs) {
         NewTopic wanted = new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(configs);
         Kafka.get(admin.createTopics(List.of(wanted)).all());
-        Kafka.awaitLeaders(admin, topic, partitions);
+        if (kafka.isApacheKafka()) {
+            Kafka.awaitLeaders(admin, topic, partitions);
+        }
     }
 
     /** Changes a setting of the group, and waits until a broker tells it. */

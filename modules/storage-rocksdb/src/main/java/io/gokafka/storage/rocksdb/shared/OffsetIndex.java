@@ -110,6 +110,8 @@ final class OffsetIndex implements AutoCloseable {
     void start() {
         if (!isComplete) {
             worker.request();
+        } else if (!options.isScratch()) {
+            space.measured(database.storedBytes(), true);
         }
     }
 
@@ -140,7 +142,7 @@ final class OffsetIndex implements AutoCloseable {
             lacking.removeAll(indexed.keySet());
             queueNewestFirst(lacking);
             filesLeft = unindexed.size();
-            space.measured(opened.storedBytes(), unindexed.isEmpty() && !options.isScratch());
+            space.measured(opened.storedBytes(), false);
         } catch (IOException | RuntimeException e) {
             opened.close();
             throw e;
