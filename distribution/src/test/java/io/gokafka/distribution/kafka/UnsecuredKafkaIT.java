@@ -116,7 +116,6 @@ class UnsecuredKafkaIT {
         NewTopic compacted =
                 new NewTopic(topic, Optional.of(1), Optional.empty()).configs(Map.of("cleanup.policy", "compact"));
         Kafka.get(admin.createTopics(List.of(compacted)).all());
-        Kafka.awaitLeaders(admin, topic, 1);
         List<Future<?>> sent = new ArrayList<>();
         try (KafkaProducer<String, String> producer = kafka.producer("linger.ms", 60_000)) {
             for (int i = 0; i < 10; i++) {

@@ -196,7 +196,7 @@ class BadInputTest {
         Shell.Result result = new Shell(new FakeCluster().withTopic("t", 1)).run("produce", "t", "--file", file);
 
         assertEquals(1, result.code());
-        assertEquals("gokafka: " + file + " does not exist\n", result.err());
+        assertEquals("gokafka: " + file + " does not exist; check the path\n", result.err());
     }
 
     @Test

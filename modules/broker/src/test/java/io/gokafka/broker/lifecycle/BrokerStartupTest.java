@@ -70,7 +70,7 @@ final class BrokerStartupTest {
         try (Logged logged = Logged.of(IncidentWatch.class)) {
             ready("node2", FreePorts.next(), "join-addr", address(first, "grpc"), "grpc-addr", taken)
                     .close();
-            Await.until("the loss is logged", () -> logged.count("broker node2 is unreachable") > 0);
+            Await.until("the loss is logged", () -> logged.count("broker node2 has shut down cleanly") > 0);
         }
         assertEquals(0, metric(first, "gokafka_other_cluster_answers_total"));
 

@@ -40,7 +40,11 @@ sealed interface Yaml {
     }
 
     default boolean flag() {
-        return place().parsed(() -> Quantities.flag(text()));
+        try {
+            return Quantities.flag(text());
+        } catch (IllegalArgumentException _) {
+            throw place().mistake("'" + text() + "' is not allowed; allowed are true, false");
+        }
     }
 
     default String oneOf(String... words) {

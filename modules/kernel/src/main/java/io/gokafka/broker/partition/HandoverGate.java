@@ -75,7 +75,7 @@ public final class HandoverGate {
         long now = nanos.getAsLong();
         long present = term.getAsLong();
         Closing last = closing;
-        long since = last.term == present && last.until - now > 0 ? last.since : now;
+        long since = last.term == present && last.until - now >= 0 ? last.since : now;
         long wait = waitNanos(atMost);
         closing = new Closing(present, since, since + Math.min(now - since, wait) + LEASE_NANOS);
         return now - since >= wait || !isBusy();
@@ -122,7 +122,7 @@ public final class HandoverGate {
         CompletableFuture<Void> outcome = handover.get();
         var _ = outcome.whenComplete((_, fault) -> {
             if (extended.equals(closing)) {
-                closing = fault == null ? leased : new Closing(leased.term, leased.since, nanos.getAsLong());
+                closing = fault == null ? leased : new Closing(leased.term, leased.since, nanos.getAsLong() - 1);
             }
         });
         return outcome;

@@ -4,7 +4,7 @@ import io.gokafka.api.config.Quantities;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.stability.Unstable;
-import io.gokafka.broker.dynamic.DynamicSettings;
+import io.gokafka.api.storage.LogConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -147,7 +147,7 @@ public record TopicSetting(
     }
 
     private String withoutHintsUnit(String value) {
-        var _ = apply(DynamicSettings.USUAL_TOPIC, value);
+        var _ = apply(TopicConfig.defaults(LogConfig.DEFAULT, 1, TopicConfig.Retention.DEFAULT), value);
         refuseAmbiguous(name, value);
         return Long.toString(TopicHints.plainNumber(name, value));
     }

@@ -262,7 +262,7 @@ final class AssignmentTest {
         List<BrokerId> before = topic().replicas(0);
         CompletableFuture<?> removing = removeOther();
         world.until("it is told to be leaving", this::isOtherLeaving);
-        Await.result(world.send(new RemoveBroker(OTHER, true)));
+        world.result(world.send(new RemoveBroker(OTHER, true)));
         assertFalse(isOtherLeaving());
         assertEquals(before, topic().replicas(0));
         assertEquals(ErrorCode.INVALID_REQUEST, ((RequestException) Await.failure(removing)).code());

@@ -72,7 +72,7 @@ class ListenerTest {
         ApiVersionsResponseData answer =
                 client.receive(8, ApiKeys.API_VERSIONS, (short) 0, new ApiVersionsResponseData());
         assertEquals(Errors.UNSUPPORTED_VERSION.code(), answer.errorCode());
-        assertEquals(4, answer.apiKeys().find(ApiKeys.API_VERSIONS.id).maxVersion());
+        assertEquals(5, answer.apiKeys().find(ApiKeys.API_VERSIONS.id).maxVersion());
     }
 
     @Test

@@ -1,8 +1,6 @@
 package io.gokafka.broker.transfer;
 
 import io.gokafka.api.TopicPartition;
-import io.gokafka.broker.feature.contract.Restores;
-import io.gokafka.broker.metadata.ClusterImage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +54,9 @@ public record ImportTerms(
                 .toList();
     }
 
-    /** Whether the import is a restore's. Unlike a link's copies, its topics are about to be used here. */
-    public boolean isRestore(ClusterImage image) {
-        return Restores.areBeingRestored(
-                image, copies.values().stream().map(Copy::id).toList());
+    /** The ids of all copies. */
+    public List<UUID> topicIds() {
+        return copies.values().stream().map(Copy::id).toList();
     }
 
     /** The same terms for a dry run. */

@@ -16,6 +16,7 @@ import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.config.ConsumerTimes;
 import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.GroupConfigs;
+import io.gokafka.broker.feature.contract.Restores;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.group.config.GroupConfigRules;
@@ -197,7 +198,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
             ownerKey(name).ifPresent(key -> all.add(change(key, value.flatMap(Value::owner))));
         });
         AlterGroupConfig request = new AlterGroupConfig(group, all, false, false);
-        if (changes.changed().anyMatch(MODE::equals) && terms.isRestore(cluster.image())) {
+        if (changes.changed().anyMatch(MODE::equals) && Restores.areBeingRestored(cluster.image(), terms.topicIds())) {
             ordering.writeOverWorkers(request);
         } else {
             ordering.write(

@@ -129,7 +129,7 @@ record QueueState(
     public ImportReport importFrom(String group, QueuePositions there, ImportTerms terms) throws InterruptedException {
         Map<TopicPartition, ShareState> here = stored(group);
         Map<TopicPartition, Position> wanted = new TreeMap<>();
-        boolean isRestore = terms.isRestore(cluster.image());
+        boolean isRestore = Restores.areBeingRestored(cluster.image(), terms.topicIds());
         there.positions()
                 .forEach((partition, position) -> terms.end(partition)
                         .ifPresent(end -> wanted.put(partition, QueueImport.within(position, end, isRestore))));
