@@ -45,8 +45,7 @@ final class RebuildOnFullDiskIT {
             try (GokafkaClient client = cluster.connect()) {
                 client.topics().create("events", 1, 1, Map.of());
                 client.topics().create("other", 1, 1, Map.of());
-                write(client, "other");
-                IntStream.range(0, RECORDS).forEach(_ -> write(client, "events"));
+                IntStream.range(0, RECORDS).forEach(number -> write(client, number % 50 == 0 ? "other" : "events"));
             }
             node.stop();
             loseIndexAndReserve(disk.data());
@@ -64,7 +63,7 @@ final class RebuildOnFullDiskIT {
                             "--partition",
                             "0",
                             "--before-offset",
-                            "" + (RECORDS - 1));
+                            "" + (RECORDS * 9 / 10));
                 default -> cluster.run("topics", "alter", "events", "--config", "retention.bytes=1MiB");
             }
 

@@ -5,17 +5,25 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Frees space for an index rebuild that has run out of it. The {@link Reclaimer} needs a complete index, so this reads the files
- * themselves, oldest first, and deletes those in which nothing is live.
+ * themselves, oldest first. It deletes a file in which nothing is live. Of a file that is mostly dead, it indexes only the live
+ * chunks, which takes little space.
  *
  * <p>For the thread of the rebuild.
  */
 final class DeadFileSweep {
     private static final System.Logger LOG = System.getLogger(DeadFileSweep.class.getName());
     private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** A file is mostly dead if at most one of this many chunks is live. */
+    private static final int MOSTLY_DEAD = 4;
 
     private final Places places;
     private final SharedLog shared;
@@ -40,9 +48,8 @@ final class DeadFileSweep {
         Integer file = unread.poll();
         if (file == null) {
             beginSweep();
-        } else if (isDead(file)) {
-            shared.sync(); // a crash must not undo the deletions that made the file dead
-            places.index().deleteDead(file);
+        } else {
+            sweep(file);
         }
     }
 
@@ -50,7 +57,7 @@ final class DeadFileSweep {
         if (releases < 0) {
             LOG.log(
                     Level.WARNING,
-                    "the index rebuild is waiting for disk space in {0}; delete a topic or old records, or remove other files from the disk",
+                    "the index rebuild is waiting for disk space in {0}; remove other files from the disk, enlarge it, or delete most of its records",
                     places.files().folder().path());
         }
         LockSupport.parkNanos(PAUSE.toNanos());
@@ -60,12 +67,28 @@ final class DeadFileSweep {
         }
     }
 
-    private boolean isDead(int file) throws IOException {
+    private void sweep(int file) throws IOException {
         IndexedFile.Scan scan =
                 Disk.uninterruptibly(() -> IndexedFile.scan(places.files().folder(), file, salt));
         Liveness liveness = new Liveness(shared.betweenFrames(() -> Liveness.Owner.of(logs)));
-        return scan.isReadable()
-                && liveness.snapshotBytes(file) == 0
-                && scan.found().chunks().stream().map(ChunkSummary::of).noneMatch(liveness::isLive);
+        Map<Boolean, List<Chunk>> byLife = scan.found().chunks().stream()
+                .collect(Collectors.partitioningBy(chunk -> liveness.isLive(ChunkSummary.of(chunk))));
+        List<Chunk> live = byLife.getOrDefault(true, List.of());
+        if (!scan.isReadable()
+                || MOSTLY_DEAD * live.size() > scan.found().chunks().size()) {
+            return;
+        }
+        shared.sync(); // a crash must not undo the deletions
+        if (live.isEmpty() && liveness.snapshotBytes(file) == 0) {
+            places.index().deleteDead(file);
+        } else {
+            // One dead chunk stays listed, so that the file is still due for erasure.
+            Stream<Chunk> dead = byLife.getOrDefault(false, List.of()).stream().limit(1);
+            places.index()
+                    .addPart(new IndexedFile(
+                            file,
+                            scan.found().length(),
+                            Stream.concat(dead, live.stream()).toList()));
+        }
     }
 }

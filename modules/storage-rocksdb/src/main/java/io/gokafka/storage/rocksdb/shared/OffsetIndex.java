@@ -64,13 +64,14 @@ final class OffsetIndex implements AutoCloseable {
     private final Worker purges;
     private final RebuildSpace space;
 
-    /** Guards the next four fields, and all changes of the database. Fair, so that a checkpoint gets in between two files of a rebuild. */
+    /** Guards the next five fields, and all changes of the database. Fair, so that a checkpoint gets in between two files of a rebuild. */
     private final ReentrantLock changing = new ReentrantLock(true);
 
     private final Deque<Integer> unindexed = new ArrayDeque<>();
     private int firstIncompleteFile;
     private long unflushedBytes;
     private int rebuildsInARow;
+    private boolean isLongRebuild;
     private volatile IndexDatabase database;
 
     /** Guards the changes of the next three fields. */
@@ -142,6 +143,7 @@ final class OffsetIndex implements AutoCloseable {
             lacking.removeAll(indexed.keySet());
             queueNewestFirst(lacking);
             filesLeft = unindexed.size();
+            isLongRebuild = filesLeft > filesOfACrash();
             space.measured(opened.storedBytes(), false);
         } catch (IOException | RuntimeException e) {
             opened.close();
@@ -235,6 +237,19 @@ final class OffsetIndex implements AutoCloseable {
             return true;
         });
         files.deleteRetired();
+    }
+
+    /** Indexes a file without some of its dead chunks, if the file is still waiting and there is room. */
+    void addPart(IndexedFile file) {
+        var _ = change(() -> {
+            if (!isDamaged
+                    && withDisk(() -> space.makeRoomToFlush(database.bufferedBytes()))
+                    && unindexed.remove(file.file())) {
+                put(file.withGatheredCopies(database, files));
+                filesLeft = unindexed.size();
+            }
+            return true;
+        });
     }
 
     /** Why the database was first replaced, if it was. */
@@ -493,18 +508,18 @@ final class OffsetIndex implements AutoCloseable {
 
     /** The few files that a crash takes out of the index fit in memory, so a start on a full disk does not wait for room. */
     private boolean lacksRoom() {
-        if (isDamaged || options.isScratch() || unindexed.size() <= filesOfACrash()) {
+        if (isDamaged || options.isScratch() || !isLongRebuild || unindexed.isEmpty()) {
             return false;
         }
         int next = unindexed.getFirst();
-        if (withDisk(() -> space.makeRoomToIndex(next, 2 * database.bufferedBytes()))) {
+        if (withDisk(() -> space.hasRoomToIndex(next, 2 * database.bufferedBytes()))) {
             return false;
         }
         // Space is getting short, so flush while that is still possible.
         if (unflushedBytes > 0 && withDisk(() -> space.makeRoomToFlush(database.bufferedBytes()))) {
             flush();
         }
-        return !withDisk(() -> space.makeRoomToIndex(next, database.bufferedBytes()));
+        return !withDisk(() -> space.hasRoomToIndex(next, database.bufferedBytes()));
     }
 
     private boolean indexNextFile() {

@@ -11,6 +11,9 @@ final class RebuildSpace {
     /** A file's index entries take up to one part in this many of its size. */
     private static final int ENTRIES_OF_A_FILE = 4;
 
+    /** Left free for the commands that free space, in case there is no reserve. */
+    private static final long FLOOR_BYTES = 2 << 20;
+
     /** One step of freeing space. It may pause for a second. */
     interface Relief {
         void step() throws IOException;
@@ -55,9 +58,10 @@ final class RebuildSpace {
         return fits;
     }
 
-    /** Whether one more file can be indexed and flushed. */
-    boolean makeRoomToIndex(int file, long bufferedBytes) throws IOException {
-        return makeRoomToFlush(bufferedBytes + Math.max(0, Disk.sizeOf(folder.file(file))) / ENTRIES_OF_A_FILE);
+    /** Whether one more file can be indexed and flushed without the reserve, which has to be left for freeing space. */
+    boolean hasRoomToIndex(int file, long bufferedBytes) throws IOException {
+        long entries = Math.max(0, Disk.sizeOf(folder.file(file))) / ENTRIES_OF_A_FILE;
+        return folder.freeBytes() >= bufferedBytes + entries + FLOOR_BYTES;
     }
 
     void relieve() throws IOException {

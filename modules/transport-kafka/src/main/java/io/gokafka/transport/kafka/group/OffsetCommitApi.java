@@ -30,6 +30,10 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
     /** From there on topics are named by ids. */
     private static final short TOPIC_IDS = 10;
 
+    /** The coordinator keeps a committer with an id but no epoch from overwriting a restored offset. This is for a consumer without an id. */
+    private static final Optional<CommitOffsets.Member> OUTSIDER =
+            Optional.of(new CommitOffsets.Member("consumer-of-replaced-topic", -1));
+
     private final Requests requests;
     private final TopicDirectory topics;
 
@@ -41,16 +45,35 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
 
     @Override
     public CompletableFuture<OffsetCommitResponseData> answer(OffsetCommitRequestData request, Call call) {
-        WantedOffsets wanted = new WantedOffsets(requests.isOpen());
+        Optional<CommitOffsets.Member> member = WantedOffsets.member(
+                request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
+        boolean hasEpoch = request.generationIdOrMemberEpoch() >= 0;
+        WantedOffsets current = new WantedOffsets(requests.isOpen());
+        WantedOffsets stale = new WantedOffsets(requests.isOpen());
         OffsetCommitResponseData response = new OffsetCommitResponseData();
-        request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call)));
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            Optional<TopicDirectory.Topic> found = call.version() < TOPIC_IDS
+                    ? call.find(topics, topic.name())
+                    : call.find(topics, Uuids.of(topic.topicId()));
+            boolean mayBeStale = !hasEpoch
+                    && found.filter(each -> call.history().offsets().mayBeStale(each, member.isPresent()))
+                            .isPresent();
+            response.topics().add(add(topic, found, mayBeStale ? stale : current, call));
+        }
+        return commit(request, member.filter(_ -> hasEpoch), current, call, response)
+                .thenCombine(commit(request, member.or(() -> OUTSIDER), stale, call, response), (_, _) -> response);
+    }
+
+    private CompletableFuture<OffsetCommitResponseData> commit(
+            OffsetCommitRequestData request,
+            Optional<CommitOffsets.Member> member,
+            WantedOffsets wanted,
+            Call call,
+            OffsetCommitResponseData response) {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        Optional<CommitOffsets.Member> member = WantedOffsets.member(
-                request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
-        CommitOffsets commit = new CommitOffsets(
-                request.groupId(), call.history().offsets().committer(member, wanted.topics()), wanted.offsets());
+        CommitOffsets commit = new CommitOffsets(request.groupId(), member, wanted.offsets());
         return wanted.commit(requests, commit, call, code -> error(code, call.version()), response);
     }
 
@@ -64,10 +87,9 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
                 : GroupErrors.ofCommit(code);
     }
 
-    private OffsetCommitResponseTopic add(OffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
+    private OffsetCommitResponseTopic add(
+            OffsetCommitRequestTopic topic, Optional<TopicDirectory.Topic> found, WantedOffsets wanted, Call call) {
         boolean byName = call.version() < TOPIC_IDS;
-        Optional<TopicDirectory.Topic> found =
-                byName ? call.find(topics, topic.name()) : call.find(topics, Uuids.of(topic.topicId()));
         Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID;
         List<OffsetCommitResponsePartition> answers = new ArrayList<>();
         topic.partitions().forEach(partition -> {

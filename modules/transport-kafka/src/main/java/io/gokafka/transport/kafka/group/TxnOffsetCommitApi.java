@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.TransactionRef;
@@ -41,7 +42,9 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
     public CompletableFuture<TxnOffsetCommitResponseData> answer(TxnOffsetCommitRequestData request, Call call) {
         WantedOffsets wanted = new WantedOffsets(requests.isOpen());
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
-        request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call)));
+        request.topics()
+                .forEach(topic ->
+                        response.topics().add(add(topic, request.generationIdOrMemberEpoch() >= 0, wanted, call)));
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
@@ -58,7 +61,8 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
                 requests, commit, call, code -> GroupErrors.ofTransactionalCommit(code, call.version()), response);
     }
 
-    private TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
+    private TxnOffsetCommitResponseTopic add(
+            TxnOffsetCommitRequestTopic topic, boolean hasEpoch, WantedOffsets wanted, Call call) {
         boolean byName = call.version() < TOPIC_IDS;
         Optional<TopicDirectory.Topic> found =
                 byName ? call.find(topics, topic.name()) : call.find(topics, Uuids.of(topic.topicId()));
@@ -68,14 +72,18 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
         if (!byName && found.isEmpty()) {
             call.hangUp().run(); // only a disconnect makes that client refresh its metadata, and learn the new id
         }
+        // Nothing else tells a consumer outside of a group that its topic was replaced. An abort sends it back to the
+        // committed offsets.
+        boolean isStale = found.filter(call.history().offsets()::note).isPresent() && !hasEpoch;
+        Errors abort = GroupErrors.ofTransactionalCommit(ErrorCode.FENCED_MEMBER_EPOCH, call.version());
         List<TxnOffsetCommitResponsePartition> answers = new ArrayList<>();
         topic.partitions().forEach(partition -> {
             TxnOffsetCommitResponsePartition answer =
                     new TxnOffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
             answers.add(answer);
             wanted.add(
-                    found,
-                    unknown,
+                    found.filter(_ -> !isStale),
+                    isStale ? abort : unknown,
                     new WantedOffsets.Wanted(
                             partition.partitionIndex(),
                             partition.committedOffset(),

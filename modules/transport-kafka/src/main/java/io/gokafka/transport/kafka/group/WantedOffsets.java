@@ -96,11 +96,6 @@ final class WantedOffsets {
         return offsets;
     }
 
-    /** The topics of those offsets. */
-    Set<TopicDirectory.Topic> topics() {
-        return topics;
-    }
-
     /** The member that commits; empty for a client outside of the group. */
     static Optional<CommitOffsets.Member> member(String id, int epoch, @Nullable String instanceId) {
         return id.isEmpty() && epoch < 0
@@ -118,7 +113,7 @@ final class WantedOffsets {
         return Answers.map(
                 submit(requests, commit, call),
                 stored -> {
-                    topics.forEach(call.history().offsets()::note);
+                    topics.forEach(call.history().offsets()::committed);
                     // The coordinator may know already that a topic was deleted.
                     pending.forEach(one -> Optional.ofNullable(stored.failures().get(one.partition()))
                             .ifPresent(failure -> one.refusal().accept(KafkaErrors.of(failure.code()))));

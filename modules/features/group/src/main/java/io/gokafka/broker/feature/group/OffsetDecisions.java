@@ -76,7 +76,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         }
     }
 
-    /** An imported offset stops counting as copied when its restore ends, and loses its term then. A consumer's own position has a term. */
+    /** An imported offset stops counting as copied when its restore ends, and loses its term then. A client may commit without a term too. */
     private static boolean mayBeRestored(StoredOffset stored) {
         return stored.isCopied() || stored.offset().term() < 0;
     }

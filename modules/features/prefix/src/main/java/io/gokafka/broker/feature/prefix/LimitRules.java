@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Judges a change of topics by the limits of partitions, retention and replication. A topic may be older than a limit. So a change is refused only
@@ -98,12 +99,18 @@ final class LimitRules {
                         .isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(
-                prefix.refusal(
-                        "topic '" + topic.name() + "' would keep records " + Retentions.text(millis),
-                        PrefixLimit.MAX_RETENTION,
-                        "Set the topic's " + Retentions.SETTING + " to at most "
-                                + prefix.limit(PrefixLimit.MAX_RETENTION)
-                                + ", with a cleanup.policy that deletes. A delivery.delay.ms counts too, and so does what segment.ms and message.timestamp.after.max.ms add to their defaults"));
+        return Optional.of(prefix.refusal(
+                "topic '" + topic.name() + "' would keep records " + Retentions.text(millis),
+                PrefixLimit.MAX_RETENTION,
+                retentionRemedy(prefix, topic)));
+    }
+
+    private String retentionRemedy(Prefix prefix, TopicPlan.Topic topic) {
+        Set<String> extending = retentionAfter.extensions(topic.configs()).keySet();
+        return extending.isEmpty()
+                ? "Set the topic's " + Retentions.SETTING + " to at most " + prefix.limit(PrefixLimit.MAX_RETENTION)
+                        + ", with a cleanup.policy that deletes"
+                : "The topic's " + String.join(" and ", extending) + " would keep records beyond its "
+                        + Retentions.SETTING + ", so lower one of these settings";
     }
 }

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.TreeMap;
 
 /**
  * How long topics keep their records under some defaults. Pure.
@@ -37,30 +37,39 @@ record Retentions(BrokerConfigs defaults, TopicConfig.Retention usual) {
                 .reduce(on(Optional.empty(), configs), Math::max);
     }
 
-    private long on(Optional<BrokerId> broker, Map<String, String> configs) {
+    /** By setting, how much longer than its retention a topic keeps records, by the defaults of the cluster. */
+    Map<String, Long> extensions(Map<String, String> configs) {
+        return extensions(config(Optional.empty(), configs));
+    }
+
+    private TopicConfig config(Optional<BrokerId> broker, Map<String, String> configs) {
         Map<String, String> values = new HashMap<>(defaults.under(configs, broker));
         values.keySet().retainAll(SETTINGS);
-        TopicConfig config = TopicConfig.defaults(LogConfig.DEFAULT, 1, usual).with(values);
+        return TopicConfig.defaults(LogConfig.DEFAULT, 1, usual).with(values);
+    }
+
+    private long on(Optional<BrokerId> broker, Map<String, String> configs) {
+        TopicConfig config = config(broker, configs);
         if (!config.cleanup().deletes()) {
             return config.cleanup().compacts() ? 0 : Long.MAX_VALUE;
         }
         return config.retention().maxAgeMillis() < 0
                 ? Long.MAX_VALUE
-                : sum(config.retention().maxAgeMillis(), extension(config));
+                : extensions(config).values().stream().reduce(config.retention().maxAgeMillis(), Retentions::sum);
     }
 
     /** How much longer other settings keep a record: a delay, and later segment rolls or later timestamps than the defaults allow. */
-    private static long extension(TopicConfig config) {
+    private static Map<String, Long> extensions(TopicConfig config) {
         TopicConfig.Timestamps times = config.timestamps();
-        return LongStream.of(
-                        times.deliveryDelayMillis(),
-                        config.log().segmentAge().toMillis()
-                                - LogConfig.DEFAULT.segmentAge().toMillis(),
-                        times.logAppendTime()
-                                ? 0
-                                : times.maxAheadMillis() - TopicConfig.Timestamps.DEFAULT.maxAheadMillis())
-                .filter(millis -> millis > 0)
-                .reduce(0, Retentions::sum);
+        Map<String, Long> extensions = new TreeMap<>(Map.of(
+                TopicSetting.DELIVERY_DELAY,
+                times.deliveryDelayMillis(),
+                "segment.ms",
+                config.log().segmentAge().minus(LogConfig.DEFAULT.segmentAge()).toMillis(),
+                "message.timestamp.after.max.ms",
+                times.logAppendTime() ? 0 : times.maxAheadMillis() - TopicConfig.Timestamps.DEFAULT.maxAheadMillis()));
+        extensions.values().removeIf(millis -> millis <= 0);
+        return extensions;
     }
 
     private static long sum(long millis, long more) {
