@@ -106,7 +106,7 @@ class LauncherIT {
     @CsvSource({
         "--config, folder, name a file|folder",
         "--data-dir, file/data, choose another path",
-        "--set, audit-log=folder, name a file",
+        "--set, audit-log=., name a file",
         "--set, initial-users-file=folder, name a file"
     })
     void aFailedFileOperationSaysWhyAndWhatToDo(String flag, String value, String remedy, @TempDir Path directory)

@@ -67,7 +67,7 @@ class LauncherOptionsIT {
                 "-Xmx96m -XX:MaxDirectMemorySize=78m -Dgokafka.default.kafka-max-in-flight-bytes=12MiB"
                         + " -Dgokafka.default.grpc-max-in-flight-bytes=12MiB -Dgokafka.default.compaction-memory=12MiB"
                         + " -Dgokafka.default.storage.rocksdb.write-buffers=12MiB"
-                        + " -Dgokafka.default.storage.rocksdb.memory=24MiB -XX:TieredStopAtLevel=1 -Dgokafka.memory.mib=256",
+                        + " -Dgokafka.default.storage.rocksdb.memory=24MiB -Dgokafka.memory.mib=256",
                 memoryOptions(image, Map.of()));
         assertEquals(
                 "-Xmx128m -XX:MaxDirectMemorySize=256m -Dgokafka.memory.mib=256",

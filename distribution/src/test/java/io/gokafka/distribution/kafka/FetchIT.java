@@ -68,7 +68,7 @@ class FetchIT {
             try (RawConnection connection = new RawConnection(leader.host() + ":" + leader.port())) {
                 connection.send(ApiKeys.FETCH, version, fetch);
                 connection.send(ApiKeys.OFFSET_FOR_LEADER_EPOCH, (short) 4, new OffsetForLeaderEpochRequestData());
-                FetchResponseData first = new FetchResponseData(connection.receive((short) 1), version);
+                FetchResponseData first = new FetchResponseData(connection.receive((short) 1, 1), version);
                 var _ = connection.receive((short) 1);
 
                 fetch.setSessionId(first.sessionId()).setSessionEpoch(1).setTopics(List.of());

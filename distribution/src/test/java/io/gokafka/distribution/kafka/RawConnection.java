@@ -70,11 +70,16 @@ final class RawConnection implements AutoCloseable {
 
     /** The next answer's body. */
     ByteBufferAccessor receive(short headerVersion) throws IOException {
+        return receive(headerVersion, 0);
+    }
+
+    /** The same when more requests have been sent since the one that is answered. */
+    ByteBufferAccessor receive(short headerVersion, int laterRequests) throws IOException {
         byte[] frame = new byte[in.readInt()];
         in.readFully(frame);
         ByteBufferAccessor body = new ByteBufferAccessor(ByteBuffer.wrap(frame));
         int answered = new ResponseHeaderData(body, headerVersion).correlationId();
-        if (answered != correlation) {
+        if (answered != correlation - laterRequests) {
             throw new IOException("answer " + answered + " to request " + correlation);
         }
         return body;

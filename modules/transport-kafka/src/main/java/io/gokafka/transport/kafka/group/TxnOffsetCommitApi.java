@@ -5,6 +5,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.TransactionRef;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.Right;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
@@ -45,6 +47,13 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
         request.topics()
                 .forEach(topic ->
                         response.topics().add(add(topic, request.generationIdOrMemberEpoch() >= 0, wanted, call)));
+        if (call.version() >= TOPIC_IDS
+                && request.topics().stream()
+                        .anyMatch(
+                                topic -> topics.find(Uuids.of(topic.topicId())).isEmpty())
+                && call.rights().has(call.context(), Right.transaction(Operation.WRITE, request.transactionalId()))) {
+            call.hangUp().run(); // only a disconnect makes Java's producer refresh its metadata, and learn the new id
+        }
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
@@ -69,9 +78,6 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
         // After UNKNOWN_TOPIC_ID, Java's client 4.4 repeats the request with the same id forever, and cannot even
         // abort.
         Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.TRANSACTION_ABORTABLE;
-        if (!byName && found.isEmpty()) {
-            call.hangUp().run(); // only a disconnect makes that client refresh its metadata, and learn the new id
-        }
         // Nothing else tells a consumer outside of a group that its topic was replaced. An abort sends it back to the
         // committed offsets.
         boolean isStale = found.filter(call.history().offsets()::note).isPresent() && !hasEpoch;
