@@ -30,7 +30,7 @@ class QueueRunTest {
     /** The run throws unless both rules are broken. */
     @Test
     void theUnorderedControlBreaksBothRulesOfKeys() {
-        long accepted = Runs.ofQueues(QueueMode.CONTROL).run(1).committed();
+        long accepted = Runs.ofQueues(QueueMode.CONTROL).run(2).committed();
         assertTrue(accepted > 20, "records are accepted: " + accepted);
     }
 }
