@@ -1,9 +1,12 @@
 package io.gokafka.transport.kafka.api;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /**
- * Keeps a client from spinning on a fetch that fails again and again. Some clients repeat such a fetch at once. The first failures are not delayed,
+ * Keeps a client from spinning on a request that fails again and again, where the client itself does not back off. The first failures are not delayed,
  * because the client has to hear of a new leader quickly. For one connection.
  *
  * <p>Safe for use by several threads.
@@ -16,6 +19,16 @@ public final class RetryPace {
     private static final int DOUBLINGS = 4;
 
     private final AtomicInteger failures = new AtomicInteger();
+
+    /** Holds a response back if it is in vain, and the ones before it were too. */
+    public <R> CompletableFuture<R> pace(CompletableFuture<R> response, Predicate<R> isInVain) {
+        return response.thenCompose(ready -> {
+            int delay = delayMillis(isInVain.test(ready), Integer.MAX_VALUE);
+            return delay == 0
+                    ? response
+                    : new CompletableFuture<R>().completeOnTimeout(ready, delay, TimeUnit.MILLISECONDS);
+        });
+    }
 
     /**
      * How long to hold a response back, in milliseconds.

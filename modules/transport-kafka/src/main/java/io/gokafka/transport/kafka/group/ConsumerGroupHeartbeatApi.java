@@ -49,10 +49,14 @@ final class ConsumerGroupHeartbeatApi extends AbstractApi<ConsumerGroupHeartbeat
         }
         // Members of the oldest version do not choose their ids themselves.
         String member = request.memberId().isEmpty() ? memberIds.get() : request.memberId();
-        return Answers.map(
+        CompletableFuture<ConsumerGroupHeartbeatResponseData> response = Answers.map(
                 requests.submit(read(request, member), call.context()),
                 result -> response(member, result),
                 failure -> failed(KafkaErrors.coordinator(failure.code()), failure.message()));
+        // Java's client repeats the request at once after this error.
+        return call.history()
+                .memberships()
+                .pace(response, ready -> ready.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
     }
 
     /** Kafka checks the ACLs before it looks at a request's fields. */

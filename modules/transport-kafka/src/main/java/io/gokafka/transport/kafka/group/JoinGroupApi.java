@@ -52,7 +52,7 @@ final class JoinGroupApi extends AbstractApi<JoinGroupRequestData> {
         if (request.groupId().isEmpty()) {
             return CompletableFuture.completedFuture(failed(request.memberId(), Errors.INVALID_GROUP_ID, call));
         }
-        return Answers.map(
+        CompletableFuture<JoinGroupResponseData> response = Answers.map(
                 requests.submit(read(request, call), call.context()),
                 result -> switch (result) {
                     case JoinGroup.MemberIdRequired required ->
@@ -63,6 +63,10 @@ final class JoinGroupApi extends AbstractApi<JoinGroupRequestData> {
                         failure.code() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL ? "" : request.memberId(),
                         GroupErrors.ofMember(failure.code()),
                         call));
+        // Java's client repeats the request at once after this error.
+        return call.history()
+                .memberships()
+                .pace(response, ready -> ready.errorCode() == Errors.REBALANCE_IN_PROGRESS.code());
     }
 
     private static JoinGroup read(JoinGroupRequestData request, Call call) {

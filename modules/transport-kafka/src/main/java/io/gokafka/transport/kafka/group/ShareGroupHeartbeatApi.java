@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.TopicPartitions;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Joins a share group, stays in it, or leaves it (KIP-932). */
 final class ShareGroupHeartbeatApi extends AbstractApi<ShareGroupHeartbeatRequestData> {
@@ -39,7 +40,7 @@ final class ShareGroupHeartbeatApi extends AbstractApi<ShareGroupHeartbeatReques
                 request.memberEpoch(),
                 Optional.ofNullable(request.subscribedTopicNames()),
                 Optional.ofNullable(request.rackId()));
-        return Answers.map(
+        CompletableFuture<ShareGroupHeartbeatResponseData> response = Answers.map(
                 requests.submit(heartbeat, call.context()),
                 result -> new ShareGroupHeartbeatResponseData()
                         .setMemberId(request.memberId())
@@ -49,6 +50,10 @@ final class ShareGroupHeartbeatApi extends AbstractApi<ShareGroupHeartbeatReques
                 failure -> new ShareGroupHeartbeatResponseData()
                         .setErrorCode(KafkaErrors.coordinator(failure.code()).code())
                         .setErrorMessage(failure.message()));
+        // Java's client repeats the request at once after this error.
+        return call.history()
+                .memberships()
+                .pace(response, ready -> ready.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
     }
 
     private Assignment assignment(List<TopicPartition> partitions) {

@@ -8,6 +8,7 @@ import io.gokafka.api.request.EndOfTerm;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
@@ -63,6 +64,10 @@ final class SmallBroker implements Requests, TopicDirectory {
     /** Where clients find it. */
     void listensAt(HostPort here) {
         address.set(here);
+    }
+
+    FindCoordinator.Result asCoordinator() {
+        return new FindCoordinator.Result(new BrokerInfo(SELF, 1, Map.of("kafka", address.get()), true));
     }
 
     SmallLog log(String topic, int partition) {
