@@ -40,7 +40,6 @@ final class RebuildOnFullDiskIT {
                 "segment-bytes=1MiB",
                 "retention-check-interval=1s")) {
             BrokerNode node = cluster.add();
-            SmallDisk disk = node.onSmallDisk(DISK_MIB);
             cluster.startAll();
             try (GokafkaClient client = cluster.connect()) {
                 client.topics().create("events", 1, 1, Map.of());
@@ -48,9 +47,14 @@ final class RebuildOnFullDiskIT {
                 IntStream.range(0, RECORDS).forEach(number -> write(client, number % 50 == 0 ? "other" : "events"));
             }
             node.stop();
-            loseIndexAndReserve(disk.data());
-            disk.fillUpTo(1 << 20);
+            Path data = Files.move(directory.resolve(node.id()), directory.resolve("copy"));
+            loseIndexAndReserve(data);
+            SmallDisk disk = node.onSmallDisk(DISK_MIB);
+            disk.beginNearlyFull(data);
             cluster.startAll();
+
+            Await.until(
+                    node::logText, TestCluster.PATIENCE, () -> node.logText().contains("waiting for disk space"));
 
             switch (remedy) {
                 case "remove other files" -> disk.free();

@@ -20,6 +20,7 @@ public final class SmallDisk {
     private final Path directory;
     private final int mebibytes;
     private final ServerProcess broker;
+    private String setUp = "true";
 
     SmallDisk(Path directory, int mebibytes, ServerProcess broker) {
         this.directory = directory;
@@ -53,10 +54,16 @@ public final class SmallDisk {
                 "-Urm",
                 "sh",
                 "-c",
-                "mount -t tmpfs -o size=" + mebibytes + "m,mode=700 tmpfs \"$0\" && exec \"$@\"",
+                "mount -t tmpfs -o size=" + mebibytes + "m,mode=700 tmpfs \"$0\" && " + setUp + " && exec \"$@\"",
                 directory.toString()));
         wrapped.addAll(command);
         return wrapped;
+    }
+
+    /** Has the next start find a copy of a directory here, and other files that leave only a mebibyte free. */
+    public void beginNearlyFull(Path content) {
+        setUp = "cp -a '" + content + "/.' \"$0\" && head -c 1M /dev/zero >\"$0/spare\""
+                + " && ! cat /dev/zero 2>/dev/null >\"$0/filler\" && rm \"$0/spare\"";
     }
 
     /** The data directory as the broker sees it. */

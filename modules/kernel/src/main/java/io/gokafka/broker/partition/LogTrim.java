@@ -71,7 +71,13 @@ final class LogTrim {
         try {
             wanted = log.entryAtOffset(start).map(EntryPosition::index).orElse(bounds.lastIndex());
         } catch (NotIndexedException _) {
-            return; // the periodic upkeep trims later
+            // Whole segments can go without the index, whose rebuild may be waiting for their space. The upkeep trims
+            // the rest later.
+            wanted = log.segments().stream()
+                    .filter(segment -> segment.baseOffset() < start)
+                    .mapToLong(LogSegment::firstIndex)
+                    .max()
+                    .orElse(0);
         }
         if (wanted <= bounds.firstIndex()) {
             return;

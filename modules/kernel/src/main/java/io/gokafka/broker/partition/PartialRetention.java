@@ -2,6 +2,7 @@ package io.gokafka.broker.partition;
 
 import io.gokafka.api.storage.EntryPosition;
 import io.gokafka.api.storage.LogSegment;
+import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.broker.topic.TopicConfig.Retention;
 import java.util.List;
@@ -25,7 +26,11 @@ record PartialRetention(PartitionLog log, Retention retention, long now) {
             return from;
         }
         long later = kept.stream().skip(1).mapToLong(LogSegment::sizeInBytes).sum();
-        return Math.max(from, Math.max(byAge(kept.getFirst(), from), bySize(kept.getFirst(), later, from)));
+        try {
+            return Math.max(from, Math.max(byAge(kept.getFirst(), from), bySize(kept.getFirst(), later, from)));
+        } catch (NotIndexedException _) {
+            return from; // a later check gets further
+        }
     }
 
     /** Records without timestamps never expire. */
