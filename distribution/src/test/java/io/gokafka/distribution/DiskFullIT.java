@@ -89,7 +89,12 @@ class DiskFullIT {
                         "the full leader hands over",
                         TestCluster.PATIENCE,
                         () -> !cluster.leader(PARTITION.topic(), 0).equals(first));
-                traffic.awaitMore(200);
+                // Brokers poll each other's disks about once a second. A leader that had not heard of the first full
+                // disk yet would hand over too.
+                long polled = System.nanoTime() + TimeUnit.SECONDS.toNanos(4);
+                do {
+                    traffic.awaitMore(200);
+                } while (System.nanoTime() - polled < 0);
                 BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
                 disk(leader).fillUpTo(2 << 20);
                 assertRefused(leader);

@@ -3,6 +3,7 @@ package io.gokafka.broker.lifecycle;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.BrokerReport;
+import io.gokafka.api.request.BrokerReport.DiskState;
 import io.gokafka.api.request.BrokerReport.Stage;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.identity.Applicant.Answer;
@@ -128,7 +129,7 @@ final class MemberContacts implements AutoCloseable {
                 answer.ifPresent(heard -> admission.judge(List.of(heard)));
                 if (!expected.equals(kernel.self())) {
                     noteStage(expected, answer);
-                    answer.ifPresentOrElse(heard -> note(expected, heard), () -> forget(expected));
+                    answer.ifPresentOrElse(heard -> note(expected, heard), () -> noteSilence(expected));
                 }
             } finally {
                 calling.remove(address);
@@ -168,6 +169,14 @@ final class MemberContacts implements AutoCloseable {
             if (foreign.add(answer.address())) {
                 LOG.log(Level.WARNING, "{0}", warning);
             }
+        }
+    }
+
+    /** One missed answer does not mean that a full disk has room again. Leadership would return to that broker. */
+    private void noteSilence(BrokerId member) {
+        if (kernel.directory().disks().of(member) != DiskState.FULL
+                || !kernel.directory().isReachable(member)) {
+            forget(member);
         }
     }
 
