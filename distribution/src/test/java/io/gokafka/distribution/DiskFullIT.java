@@ -46,10 +46,14 @@ class DiskFullIT {
     private final Map<BrokerNode, SmallDisk> disks = new HashMap<>();
 
     private TestCluster start(String... settings) throws Exception {
+        return start(DISK_MIB, settings);
+    }
+
+    private TestCluster start(int diskMib, String... settings) throws Exception {
         TestCluster cluster = new TestCluster(directory, settings);
         for (int i = 0; i < 3; i++) {
             BrokerNode node = cluster.add();
-            disks.put(node, node.onSmallDisk(DISK_MIB));
+            disks.put(node, node.onSmallDisk(diskMib));
             if (i == 0) {
                 node.start();
             } else {
@@ -65,7 +69,7 @@ class DiskFullIT {
         return Objects.requireNonNull(disks.get(node));
     }
 
-    /** The reserve is a twentieth of the disk: some 5 MiB. */
+    /** The reserve is a twentieth of the disk, 16 MiB. A much smaller one can be used up before the broker looks again. */
     @Test
     void fullLeaderHandsOverAndAFullMajorityRefusesRecordsUntilThereIsSpace() throws Exception {
         fillTwoLeaders("file");
@@ -78,13 +82,13 @@ class DiskFullIT {
     }
 
     private void fillTwoLeaders(String storage) throws Exception {
-        try (TestCluster cluster = start("storage=" + storage, "segment-bytes=1MiB");
+        try (TestCluster cluster = start(320, "storage=" + storage, "segment-bytes=1MiB");
                 GokafkaClient client = cluster.connect()) {
             client.topics().create(PARTITION.topic(), 1, 3, Map.of());
             try (SteadyTraffic traffic = new SteadyTraffic(client, PARTITION, 1_000)) {
                 traffic.awaitMore(200);
                 BrokerNode first = cluster.leader(PARTITION.topic(), 0);
-                disk(first).fillUpTo(2 << 20);
+                disk(first).fillUpTo(12 << 20);
                 Await.until(
                         "the full leader hands over",
                         TestCluster.PATIENCE,
@@ -96,7 +100,7 @@ class DiskFullIT {
                     traffic.awaitMore(200);
                 } while (System.nanoTime() - polled < 0);
                 BrokerNode leader = cluster.leader(PARTITION.topic(), 0);
-                disk(leader).fillUpTo(2 << 20);
+                disk(leader).fillUpTo(12 << 20);
                 assertRefused(leader);
                 int acknowledged = traffic.count();
                 assertEquals(
