@@ -125,7 +125,7 @@ part_ordered-queues() {
 
 part_builtin() {
   local features=(
-    BackupIT RestoreUnderClientsIT SecuredBackupIT MigrationIT 'Standby*IT' 'Tier*IT'
+    BackupIT OldPositionsIT RestoreUnderClientsIT SecuredBackupIT MigrationIT 'Standby*IT' 'Tier*IT'
     ThrottledMoveIT GrowAndShrinkIT BalanceIT RecoverIT RejoinIT DiskMistakesIT '*RepairIT' DiskFullIT StorageToolsIT
     QueuesIT ShareGroupIT ShareGroupFaultsIT MixedWorkloadIT DelayIT 'Schedule*IT' 'Transaction*IT'
     GroupIT CompactionIT FollowerReadIT RegistryKillIT SecuritySwitchIT KafkaToolsIT DailyWorkIT TourIT

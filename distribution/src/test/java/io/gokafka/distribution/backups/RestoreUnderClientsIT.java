@@ -1,8 +1,6 @@
 package io.gokafka.distribution.backups;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.distribution.TestCluster;
@@ -14,7 +12,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +19,6 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -89,7 +85,7 @@ final class RestoreUnderClientsIT {
             var _ = write(kafka, topic, "done", 3);
             try (Admin admin = kafka.admin()) {
                 TopicPartition first = new TopicPartition(topic, 0);
-                for (String group : List.of("assigning", "classic", "consumer", "listening")) {
+                for (String group : List.of("classic", "consumer", "listening")) {
                     Kafka.get(admin.alterConsumerGroupOffsets(group, Map.of(first, new OffsetAndMetadata(3)))
                             .all());
                 }
@@ -101,34 +97,6 @@ final class RestoreUnderClientsIT {
             cluster.run("topics", "delete", topic);
             cluster.run("topics", "create", topic, "--partitions", "1");
             restoreUnderClients(kafka, topic, unread);
-            commitAfterALagMonitor(kafka, new TopicPartition(topic, 0));
-        }
-    }
-
-    /** Like a consumer that has reconnected, this one has an old position that its connection knows nothing about. */
-    private static void commitAfterALagMonitor(Kafka kafka, TopicPartition partition) {
-        try (Admin monitor = Admin.create(kafka.config("client.id", "lag-monitor"));
-                KafkaConsumer<String, String> consumer =
-                        kafka.consumer("group.id", "assigning", "enable.auto.commit", false)) {
-            Supplier<OffsetAndMetadata> monitored =
-                    () -> Objects.requireNonNull(Kafka.get(monitor.listConsumerGroupOffsets(Map.of(
-                                            "assigning",
-                                            new ListConsumerGroupOffsetsSpec().topicPartitions(List.of(partition))))
-                                    .partitionsToOffsetAndMetadata())
-                            .get(partition));
-            consumer.assign(List.of(partition));
-            consumer.seek(partition, 10);
-            assertEquals(3, monitored.get().offset());
-            assertThrows(CommitFailedException.class, consumer::commitSync);
-            assertEquals(3, monitored.get().offset());
-
-            consumer.seek(
-                    partition,
-                    Objects.requireNonNull(consumer.committed(Set.of(partition)).get(partition))
-                                    .offset()
-                            + 1);
-            consumer.commitSync();
-            assertEquals(4, monitored.get().offset());
         }
     }
 

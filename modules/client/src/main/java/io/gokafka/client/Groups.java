@@ -92,8 +92,6 @@ public final class Groups {
     public void commit(String group, Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
         offsets.forEach((partition, offset) -> committed.put(partition, CommittedOffset.of(offset)));
-        // The coordinator lets a client move a restored offset only after that client has fetched it.
-        var _ = caller.ask(new FetchOffsets(group, Optional.of(List.copyOf(offsets.keySet()))));
         caller.ask(new CommitOffsets(group, Optional.empty(), committed)).failures().values().stream()
                 .findFirst()
                 .ifPresent(failure -> {

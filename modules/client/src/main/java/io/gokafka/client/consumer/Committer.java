@@ -104,7 +104,7 @@ final class Committer {
             Deadline deadline) {
         Optional<CommitOffsets.Member> member = identity.current();
         try {
-            store(new CommitOffsets(group, member, offsets, transaction), deadline);
+            store(new CommitOffsets(group, member, offsets, transaction, member.isEmpty()), deadline);
         } catch (RequestException e) {
             // The epoch may have moved on between the coordinator's answer to a heartbeat and our hearing of it.
             boolean late = e.code() == ErrorCode.STALE_MEMBER_EPOCH || e.code() == ErrorCode.FENCED_MEMBER_EPOCH;
@@ -122,7 +122,7 @@ final class Committer {
         if (!stored.failures().isEmpty()) {
             Map<TopicPartition, CommittedOffset> rest = new HashMap<>(commit.offsets());
             rest.keySet().retainAll(stored.failures().keySet());
-            store(new CommitOffsets(group, commit.member(), rest, commit.transaction()), deadline);
+            store(commit.withOffsets(rest), deadline);
         }
     }
 }

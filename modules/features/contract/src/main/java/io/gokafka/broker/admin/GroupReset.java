@@ -7,7 +7,6 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
-import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
 import java.util.List;
@@ -115,10 +114,6 @@ public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
 
     /** Sets the offsets of a group without members. Creates the group if there is none. */
     public static void set(ClusterAccess cluster, String group, boolean isShare, Map<TopicPartition, Long> offsets) {
-        if (!isShare) {
-            // The coordinator lets a client move a restored offset only after that client has fetched it.
-            var _ = cluster.ask(new FetchOffsets(group, Optional.of(List.copyOf(offsets.keySet()))));
-        }
         Map<TopicPartition, Failure> failures = isShare
                 ? cluster.ask(new AlterShareOffsets(group, offsets)).failures()
                 : cluster.ask(new CommitOffsets(

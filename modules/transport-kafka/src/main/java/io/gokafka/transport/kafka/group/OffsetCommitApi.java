@@ -59,6 +59,7 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
                     ? call.find(topics, topic.name())
                     : call.find(topics, Uuids.of(topic.topicId()));
             boolean mayBeStale = !hasEpoch
+                    && !isAdmin(call)
                     && found.filter(each -> call.history().offsets().mayBeStale(each, member.isPresent()))
                             .isPresent();
             response.topics().add(add(topic, found, mayBeStale ? stale : current, call));
@@ -76,8 +77,18 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        CommitOffsets commit = new CommitOffsets(request.groupId(), member, wanted.offsets());
+        boolean fromConsumer = member.isEmpty()
+                && !isAdmin(call)
+                && !wanted.looksLikeReset(call.history().offsets());
+        CommitOffsets commit =
+                new CommitOffsets(request.groupId(), member, wanted.offsets(), Optional.empty(), fromConsumer);
         return wanted.commit(requests, commit, call, code -> error(code, call.version()), response);
+    }
+
+    /** Recognizes the default client IDs of Java's admin client, also inside Kafka Connect. */
+    private static boolean isAdmin(Call call) {
+        String id = call.context().clientId();
+        return id.startsWith("adminclient-") || id.startsWith("connector-adminclient-");
     }
 
     /** Clients on earlier versions do not know about member epochs, so they get the same errors as from Kafka. */

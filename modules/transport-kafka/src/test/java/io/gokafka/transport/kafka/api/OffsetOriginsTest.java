@@ -35,9 +35,26 @@ final class OffsetOriginsTest {
     }
 
     @Test
-    void anAdminToolThatOnlyCommitsIsNeverStale() {
-        origins.committed(REPLACED);
+    void aClientKnowsOnlyTheOffsetsThatItWasTold() {
+        origins.note(RESTORED);
+        assertFalse(origins.knowsOffset(RESTORED, 0));
 
-        assertFalse(origins.mayBeStale(RESTORED, false));
+        origins.told(RESTORED, 0);
+        assertTrue(origins.knowsOffset(RESTORED, 0));
+        assertFalse(origins.knowsOffset(RESTORED, 1));
+        assertFalse(origins.knowsOffset(REPLACED, 0));
+    }
+
+    @Test
+    void aClientOfTheReplacedTopicIsTakenForAToolOnlyIfItListsAllOffsets() {
+        origins.note(REPLACED);
+        for (int poll = 0; poll < 2; poll++) {
+            origins.note(RESTORED);
+            origins.told(RESTORED, 0);
+            assertFalse(origins.knowsOffset(RESTORED, 0));
+        }
+
+        origins.listed(RESTORED);
+        assertTrue(origins.knowsOffset(RESTORED, 0));
     }
 }

@@ -35,6 +35,7 @@ import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.state.PartitionSets;
+import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.feature.group.topics.Topics;
 import io.gokafka.broker.partition.write.TransactionCheck;
@@ -124,8 +125,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.membership = new MembershipDecisions(topics, heartbeats);
         this.migration = new Migration(topics, settings, classic);
         CommitChecks checks = new CommitChecks(classic);
-        this.offsets = new OffsetDecisions(
-                topics, settings, checks, new RestoredOffsets(topics, transactions.level(), checks));
+        this.offsets = new OffsetDecisions(topics, settings, checks, new RestoredOffsets(topics, transactions.level()));
         this.transactional = new TransactionalCommits(writer, offsets, transactions, clock);
         this.removal = new OffsetRemoval(topics, classic);
         this.descriptions = new Descriptions(classic);
@@ -315,20 +315,27 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return KafkaOffsetsFormat.of(stored);
     }
 
-    /** Reads offsets. A client's first read of a restored offset is stored before the result is returned. */
-    public CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request, RequestContext caller) {
+    /** Reads offsets. If the caller may start reading at a restored one, the result waits for {@code watch}. */
+    CompletableFuture<FetchOffsets.Result> fetch(
+            FetchOffsets request, RequestContext caller, Function<RestoredPositions, CompletableFuture<Void>> watch) {
+        record Read(FetchOffsets.Result result, List<RestoredPositions.Position> restored) {}
         return query(
                         request.group(),
-                        group -> new Outcome<>(
-                                offsets.restored().markAsRead(group, request, caller), offsets.fetch(group, request)))
-                .thenCompose(read -> read.changes().isEmpty()
-                        ? CompletableFuture.completedFuture(read.answer())
-                        : markAsRead(request, caller).thenCompose(_ -> fetch(request, caller)));
+                        group -> new Read(
+                                offsets.fetch(group, request),
+                                offsets.restored().toWatch(group, request, caller)))
+                .thenCompose(read -> read.restored().isEmpty()
+                        ? CompletableFuture.completedFuture(read.result())
+                        : watch.apply(new RestoredPositions(
+                                        request.group(), RestoreMark.Reader.of(caller), read.restored()))
+                                .thenApply(_ -> read.result()));
     }
 
-    private CompletableFuture<Boolean> markAsRead(FetchOffsets request, RequestContext caller) {
-        return ERRORS.translate(() -> writer.decide(
-                request.group(), group -> new Outcome<>(offsets.restored().markAsRead(group, request, caller), true)));
+    /** Stores that a client has started reading at some restored offsets, so that it may commit them. Idempotent. */
+    CompletableFuture<Boolean> addReader(RestoredPositions read) {
+        return ERRORS.translate(() ->
+                        writer.decide(read.group(), group -> offsets.restored().addReader(group, read)))
+                .thenCompose(isDone -> isDone ? CompletableFuture.completedFuture(true) : addReader(read));
     }
 
     CompletableFuture<CoordinatedOffsets> exportOffsets(String name) {

@@ -30,6 +30,7 @@ final class GroupHandlers {
     private final TopicCreation creation;
     private final ShareGroupService shares;
     private final RecoveredOffsets recovered;
+    private final RestoredReads restored;
     private final KeyListing<GroupCoordinator, ListGroups.Group> listing;
 
     GroupHandlers(
@@ -37,8 +38,10 @@ final class GroupHandlers {
             CoordinatorRuntime<GroupCoordinator> coordinators,
             TopicCreation creation,
             ShareGroupService shares,
-            RecoveredOffsets recovered) {
+            RecoveredOffsets recovered,
+            RestoredReads restored) {
         this.recovered = recovered;
+        this.restored = restored;
         this.shares = shares;
         this.listing = new KeyListing<>(
                 kernel,
@@ -63,7 +66,7 @@ final class GroupHandlers {
         router.add(
                 FetchOffsets.class,
                 (FetchOffsets r, RequestContext c) ->
-                        coordinator(r.group()).fetch(r, c).thenCompose(recovered::correct));
+                        coordinator(r.group()).fetch(r, c, restored::watch).thenCompose(recovered::correct));
         router.add(
                 DescribeGroup.class,
                 (DescribeGroup r, RequestContext c) -> coordinator(r.group()).describe(r));

@@ -110,10 +110,7 @@ final class GroupRules {
         allowed.keySet().removeAll(refused.keySet());
         return allowed.isEmpty()
                 ? CompletableFuture.completedFuture(new CommitOffsets.Result(refused))
-                : store(
-                                new CommitOffsets(request.group(), request.member(), allowed, request.transaction()),
-                                who,
-                                resets)
+                : store(request.withOffsets(allowed), who, resets)
                         .thenApply(result -> new CommitOffsets.Result(both(refused, result.failures())));
     }
 
@@ -127,7 +124,8 @@ final class GroupRules {
     /** A reset that moves offsets forward may look like progress, so progress without a member is written down, too. */
     private static void audit(CommitOffsets request, Caller who, Resets resets) {
         Right right = Right.group(Operation.READ, request.group());
-        if (request.member().isPresent() || request.transaction().isPresent()) {
+        if (request.member().filter(member -> member.epoch() >= 0).isPresent()
+                || request.transaction().isPresent()) {
             resets.noteProgress(request);
         } else if (resets.isReset(who.client(), request)) {
             who.record(right, GroupAudit.of(request), ChangeKind.GROUP);

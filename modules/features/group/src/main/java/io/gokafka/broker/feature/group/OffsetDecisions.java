@@ -49,10 +49,10 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
 
     Outcome<CommitOffsets.Result> commit(Group group, CommitOffsets request, RequestContext caller, long now) {
         checks.checkCommit(group, request.member(), request.offsets().keySet());
-        restored.checkCommit(group, request, caller);
         return store(
                 group,
                 request,
+                caller,
                 now,
                 (partition, offset) -> new GroupRecord.Offset(
                         group.name(), partition, Optional.of(keepingSentLetters(group, partition, offset))));
@@ -78,12 +78,12 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
             ProducerIdentity producer,
             long transaction) {
         checks.checkInTransaction(group, request.member(), request.offsets().keySet());
-        restored.checkCommit(group, request, caller);
         checkRoomToWait(group, producer.id(), request.offsets().keySet());
         request.offsets().keySet().forEach(partition -> refuseIfCreatedAgain(group, partition.topic()));
         Outcome<CommitOffsets.Result> stored = store(
                 group,
                 request,
+                caller,
                 now,
                 (partition, offset) -> new GroupRecord.Pending(
                         group.name(),
@@ -137,15 +137,17 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     private Outcome<CommitOffsets.Result> store(
             Group group,
             CommitOffsets request,
+            RequestContext caller,
             long now,
             BiFunction<TopicPartition, StoredOffset, GroupRecord> record) {
+        Set<TopicPartition> unchanged = restored.checkCommit(group, request, caller, now);
         checkRoom(group, request.offsets().keySet());
         List<GroupRecord> changes = new ArrayList<>();
         Map<TopicPartition, Failure> failures = new HashMap<>();
         request.offsets().forEach((partition, offset) -> {
             try {
                 StoredOffset stored = stored(group, partition, offset, now);
-                if (!isOfReplacedTopic(group, partition)) {
+                if (!unchanged.contains(partition) && !isOfReplacedTopic(group, partition)) {
                     changes.add(record.apply(partition, stored));
                 }
             } catch (RequestException e) {

@@ -2,30 +2,56 @@ package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.RedriveProgress;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.feature.group.RestoredPositions.Position;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
+import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.topics.Topics;
 import io.gokafka.broker.state.FeatureLevel;
-import java.util.ArrayList;
+import io.gokafka.broker.text.Printable;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
  * Keeps a position in a replaced topic from overwriting the offset that a restore has stored, because the group would then skip restored records.
- * Members with an epoch are fenced by their group, so these rules are about commits without one.
+ * Members with an epoch are fenced by their group. Any other consumer must have started reading at the restored offset, which {@link RestoredReads}
+ * finds out.
+ *
+ * <p>Threading: thread-safe.
  */
-record RestoredOffsets(Topics topics, Supplier<FeatureLevel> level, CommitChecks checks) {
-    private static final String DEFAULT_ADMIN_ID = "adminclient-";
+final class RestoredOffsets {
+    private static final System.Logger LOG = System.getLogger(RestoredOffsets.class.getName());
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+
+    private final Topics topics;
+    private final Supplier<FeatureLevel> level;
+    private final AtomicLong nextLog = new AtomicLong(Long.MIN_VALUE);
+
+    RestoredOffsets(Topics topics, Supplier<FeatureLevel> level) {
+        this.topics = topics;
+        this.level = level;
+    }
+
+    /** A stored offset that still has its mark. */
+    private record Marked(Position position, StoredOffset stored, RestoreMark mark) {
+        boolean equalsCommit(CommittedOffset commit) {
+            return commit.offset() == position.offset()
+                    && commit.metadata().equals(stored.offset().metadata());
+        }
+    }
 
     /**
      * The mark for an imported offset. A link's offsets get none, because the clients' positions stay valid when they fail over. Nor does the progress
@@ -39,80 +65,92 @@ record RestoredOffsets(Topics topics, Supplier<FeatureLevel> level, CommitChecks
                 : Optional.empty();
     }
 
-    /**
-     * Notes who has fetched a restored offset, so that a lag monitor's fetch does not admit a stale consumer. Consumers ask for their partitions by
-     * name. Java's admin client is left out, because it needs no fetch and each new instance has another ID, which would push out
-     * other readers. Nothing is noted while the group has members: they need no mark, and a reset that they block must change nothing.
-     */
-    List<GroupRecord> markAsRead(Group group, FetchOffsets request, RequestContext caller) {
-        if (isDefaultAdmin(caller)) {
-            return List.of();
-        }
-        List<GroupRecord> changes = new ArrayList<>();
-        for (TopicPartition partition : request.partitions().orElse(List.of())) {
-            Optional<RestoreMark> mark = markOf(group, partition);
-            if (mark.isEmpty() || changes.size() >= OffsetUpkeep.NOTED_AT_ONCE) {
-                continue;
-            }
-            RestoreMark.Reader reader = RestoreMark.Reader.of(caller);
-            if (!mark.get().readers().contains(reader)) {
-                StoredOffset stored = Objects.requireNonNull(group.offsets().get(partition));
-                StoredOffset read = new StoredOffset(
-                        stored.offset(),
-                        stored.topic(),
-                        stored.isCopied(),
-                        Optional.of(mark.get().with(reader)));
-                changes.add(new GroupRecord.Offset(group.name(), partition, Optional.of(read)));
-            }
-        }
-        return changes.isEmpty() || checks.hasMembers(group) ? List.of() : changes;
+    /** The restored offsets at which this caller may be about to start. Consumers ask for their partitions by name, so a listing has none. */
+    List<Position> toWatch(Group group, FetchOffsets request, RequestContext caller) {
+        return request.partitions().orElse(List.of()).stream()
+                .flatMap(partition -> marked(group, partition).stream())
+                .filter(marked -> !marked.mark().readers().contains(RestoreMark.Reader.of(caller)))
+                .map(Marked::position)
+                .toList();
+    }
+
+    /** Adds a reader to the marks of some of the offsets. The answer is whether nothing was left to add. */
+    Outcome<Boolean> addReader(Group group, RestoredPositions read) {
+        List<GroupRecord> changes = read.positions().stream()
+                .flatMap(position ->
+                        marked(group, position.partition())
+                                .filter(marked -> marked.position().equals(position))
+                                .stream())
+                .filter(marked -> !marked.mark().readers().contains(read.client()))
+                .limit(OffsetUpkeep.NOTED_AT_ONCE)
+                .<GroupRecord>map(marked -> new GroupRecord.Offset(
+                        group.name(),
+                        marked.position().partition(),
+                        Optional.of(marked.stored().with(marked.mark().with(read.client())))))
+                .toList();
+        return new Outcome<>(changes, changes.isEmpty());
     }
 
     /**
-     * Throws {@code UNKNOWN_MEMBER} if the commit may carry a position from before the restore. A member that has left keeps its old position even
-     * if it fetches the offsets again, so it is rejected until somebody else has committed.
+     * Throws {@code UNKNOWN_MEMBER} if the commit may carry a position from before the restore. A member that has left is rejected until somebody
+     * else has committed.
+     *
+     * @return the partitions where the commit only repeats the restored offset, as a consumer does before its first fetch. These are acknowledged
+     *     but not stored, so they keep their marks
      */
-    void checkCommit(Group group, CommitOffsets request, RequestContext caller) {
-        if (request.member().filter(member -> member.epoch() >= 0).isPresent()) {
-            return;
+    Set<TopicPartition> checkCommit(Group group, CommitOffsets request, RequestContext caller, long now) {
+        if (!needsProof(request)) {
+            return Set.of();
         }
-        for (TopicPartition partition : request.offsets().keySet()) {
-            Optional<RestoreMark> mark = markOf(group, partition);
-            if (mark.isPresent() && !hasFetched(mark.get(), request, caller) && !isReset(request, caller)) {
-                throw new RequestException(
-                        ErrorCode.UNKNOWN_MEMBER,
-                        "the offset for " + partition
-                                + " was restored, and this client's position may predate the restore; seek to the committed offset,"
-                                + " or set the offset with 'gokafka groups reset " + group.name() + "'");
-            }
-        }
+        Set<TopicPartition> repeated = new HashSet<>();
+        request.offsets()
+                .forEach((partition, offset) -> marked(group, partition)
+                        .filter(marked -> !hasRead(marked.mark(), request, caller))
+                        .ifPresent(marked -> {
+                            if (!marked.equalsCommit(offset)) {
+                                throw reject(group, marked.position(), caller, now);
+                            }
+                            repeated.add(partition);
+                        }));
+        return repeated;
     }
 
-    private Optional<RestoreMark> markOf(Group group, TopicPartition partition) {
-        StoredOffset stored = group.offsets().get(partition);
-        return stored == null ? Optional.empty() : stored.restore().filter(_ -> !topics.isGone(stored));
+    private static boolean needsProof(CommitOffsets request) {
+        return request.member()
+                .map(member -> member.epoch() < 0)
+                .orElse(request.fromConsumer() || request.transaction().isPresent());
     }
 
-    private static boolean hasFetched(RestoreMark mark, CommitOffsets request, RequestContext caller) {
+    private static boolean hasRead(RestoreMark mark, CommitOffsets request, RequestContext caller) {
         return request.member().isEmpty()
                 && mark.admits(
                         RestoreMark.Reader.of(caller), request.transaction().isPresent());
     }
 
-    /**
-     * Kafka's admin client sends the same request as a consumer that uses {@code assign()}, so the client id has to tell them apart. The default id of
-     * Java's consumer contains the name of its group, and most consumers commit a leader epoch.
-     */
-    private static boolean isReset(CommitOffsets request, RequestContext caller) {
-        String id = caller.clientId().toLowerCase(Locale.ROOT);
-        boolean looksLikeAdmin = id.contains("admin")
-                && !id.startsWith("consumer-")
-                && request.offsets().values().stream().allMatch(offset -> offset.term() < 0);
-        boolean mayReset = request.member().isEmpty() && (looksLikeAdmin || caller.equals(RequestContext.LOCAL));
-        return request.transaction().isEmpty() && (isDefaultAdmin(caller) || mayReset);
+    /** Kafka's commit responses have no room for a message, so the log has it too. */
+    private RequestException reject(Group group, Position restored, RequestContext caller, long now) {
+        String message = ("the offset for %s was restored to %d, and this client has not started reading there;"
+                        + " restart the consumer, or set the offset with 'gokafka groups reset %s'")
+                .formatted(restored.partition(), restored.offset(), group.name());
+        long due = nextLog.get();
+        if (now >= due && nextLog.compareAndSet(due, now + LOG_INTERVAL.toMillis())) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Rejected an offset commit from {0} at {1}: {2}",
+                    Printable.text(caller.clientId()),
+                    Printable.text(caller.remote()),
+                    Printable.message(message));
+        }
+        return new RequestException(ErrorCode.UNKNOWN_MEMBER, message);
     }
 
-    private static boolean isDefaultAdmin(RequestContext caller) {
-        return caller.clientId().startsWith(DEFAULT_ADMIN_ID);
+    private Optional<Marked> marked(Group group, TopicPartition partition) {
+        StoredOffset stored = group.offsets().get(partition);
+        if (stored == null || stored.restore().isEmpty() || topics.isGone(stored)) {
+            return Optional.empty();
+        }
+        Position position = new Position(
+                partition, stored.topic().orElseThrow().id(), stored.offset().offset());
+        return Optional.of(new Marked(position, stored, stored.restore().orElseThrow()));
     }
 }

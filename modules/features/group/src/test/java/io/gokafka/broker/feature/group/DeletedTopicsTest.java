@@ -115,9 +115,7 @@ final class DeletedTopicsTest {
         world.metadata.delete("t");
         world.metadata.create("t", 2);
         FetchOffsets one = new FetchOffsets(GroupWorld.GROUP, Optional.of(List.of(ZERO)));
-        assertEquals(
-                Map.of(),
-                result(world.coordinator().fetch(one, RequestContext.LOCAL)).offsets());
+        assertEquals(Map.of(), result(world.fetch(one)).offsets());
         assertEquals(Map.of(), offsets());
         world.pass(LONG);
         assertEquals(0, stored());

@@ -14,7 +14,6 @@ import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.ProducerIdentity;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.TransactionRef;
 import java.time.Duration;
 import java.util.HashMap;
@@ -81,16 +80,9 @@ final class GroupOffsetsTest {
     void onlyTheOffsetsThatExistAreFetched() {
         result(world.commit(NOBODY, ONE, 6));
         FetchOffsets request = new FetchOffsets(GroupWorld.GROUP, Optional.of(List.of(ZERO, ONE)));
-        assertEquals(
-                Set.of(ONE),
-                result(world.coordinator().fetch(request, RequestContext.LOCAL))
-                        .offsets()
-                        .keySet());
+        assertEquals(Set.of(ONE), result(world.fetch(request)).offsets().keySet());
         FetchOffsets ofNobody = new FetchOffsets("unknown", Optional.empty());
-        assertEquals(
-                Map.of(),
-                result(world.coordinator().fetch(ofNobody, RequestContext.LOCAL))
-                        .offsets());
+        assertEquals(Map.of(), result(world.fetch(ofNobody)).offsets());
     }
 
     @Test
@@ -260,7 +252,7 @@ final class GroupOffsetsTest {
         world.pass(GroupWorld.TICK);
         assertEquals(
                 Set.of(ZERO),
-                result(world.coordinator().fetch(new FetchOffsets("q.redrive", Optional.empty()), RequestContext.LOCAL))
+                result(world.fetch(new FetchOffsets("q.redrive", Optional.empty())))
                         .offsets()
                         .keySet());
     }

@@ -179,7 +179,11 @@ final class GroupPartitionTest {
 
     private Map<TopicPartition, Long> offsets() {
         FetchOffsets request = new FetchOffsets("readers", Optional.empty());
-        return state.result(partition.coordinator().fetch(request, RequestContext.LOCAL)).offsets().entrySet().stream()
+        return state
+                .result(partition.coordinator().fetch(request, RequestContext.LOCAL, GroupWorld::watchNothing))
+                .offsets()
+                .entrySet()
+                .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().offset()));
     }
 

@@ -179,8 +179,15 @@ final class GroupWorld {
     }
 
     Map<TopicPartition, CommittedOffset> offsets() {
-        return result(coordinator.fetch(new FetchOffsets(GROUP, Optional.empty()), RequestContext.LOCAL))
-                .offsets();
+        return result(fetch(new FetchOffsets(GROUP, Optional.empty()))).offsets();
+    }
+
+    CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
+        return coordinator.fetch(request, RequestContext.LOCAL, GroupWorld::watchNothing);
+    }
+
+    static CompletableFuture<Void> watchNothing(RestoredPositions unused) {
+        return CompletableFuture.completedFuture(null);
     }
 
     DescribeGroup.Result describe() {

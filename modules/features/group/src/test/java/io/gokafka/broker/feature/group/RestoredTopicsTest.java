@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.group;
 
 import static io.gokafka.broker.feature.group.GroupWorld.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
@@ -15,12 +16,15 @@ import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 final class RestoredTopicsTest {
     private static final TopicPartition ZERO = new TopicPartition("t", 0);
+    private static final FetchOffsets BY_NAME = new FetchOffsets(GroupWorld.GROUP, Optional.of(List.of(ZERO)));
     private static final long RESTORED = 3;
     private static final long OLD_POSITION = 13;
 
@@ -99,84 +104,112 @@ final class RestoredTopicsTest {
     }
 
     @Test
-    void aConsumerWithoutAGroupHasToFetchTheRestoredOffsetFirst() {
+    void aConsumerWithoutAGroupHasToStartAtTheRestoredOffset() {
         leaveAfterTheRestore();
         for (int attempt = 0; attempt < 3; attempt++) {
-            assertRejected(commitAs("consumer-billing-admin-1", Optional.empty()));
-            assertEquals(RESTORED, committed()); // as monitoring reads it
+            assertRejected(commitAs("billing", Optional.empty()));
+            assertEquals(RESTORED, committed());
             world.failOver();
         }
 
-        fetchByName("consumer-billing-1");
+        startReading("billing");
         world.failOver();
-        result(commitAs("consumer-billing-1", Optional.empty()));
+        result(commitAs("billing", Optional.empty()));
         assertEquals(OLD_POSITION, committed());
     }
 
     @Test
-    void aLagMonitorDoesNotAdmitAStaleConsumer() {
+    void fetchingTheOffsetAdmitsNobody() {
         leaveAfterTheRestore();
-        for (int poll = 0; poll < 2 * RestoreMark.MAX_READERS; poll++) {
-            fetchByName("kafka_exporter");
-            fetchByName("adminclient-" + poll);
-        }
-        world.failOver();
+        assertEquals(1, fetchByName("billing").size());
 
-        assertRejected(commitAs("consumer-billing-1", Optional.empty()));
+        assertRejected(commitAs("billing", Optional.empty()));
         assertEquals(RESTORED, committed());
     }
 
     @Test
-    void manyReadersDoNotLockOutAConsumerThatHasFetched() {
+    void theOffsetIsReturnedOnlyOnceItIsWatched() {
         leaveAfterTheRestore();
-        overfillTheMark();
-        fetchByName("consumer-billing-1");
+        CompletableFuture<Void> watching = new CompletableFuture<>();
+        CompletableFuture<FetchOffsets.Result> fetch =
+                world.coordinator().fetch(BY_NAME, client("billing"), _ -> watching);
+        assertEquals(RESTORED, committed()); // a later read has finished
 
-        result(commitAs("consumer-billing-1", Optional.empty()));
-        assertEquals(OLD_POSITION, committed());
+        assertFalse(fetch.isDone());
+        watching.complete(null);
+        assertEquals(Set.of(ZERO), result(fetch).offsets().keySet());
     }
 
     @Test
-    void manyReadersDoNotAdmitAStaleConsumer() {
+    void aKnownReaderIsNotWatchedAgain() {
         leaveAfterTheRestore();
-        overfillTheMark();
+        startReading("billing");
 
-        assertRejected(commitAs("consumer-billing-1", Optional.empty()));
+        assertEquals(List.of(), fetchByName("billing"));
     }
 
     @Test
-    void aFetchWhileTheGroupHasMembersAdmitsNobody() {
-        endRestore();
-        fetchByName("consumer-billing-1");
+    void repeatingTheRestoredOffsetIsAcknowledgedAndKeepsTheMark() {
         leaveAfterTheRestore();
+        result(commitAs("billing", Optional.empty(), ZERO, CommittedOffset.of(RESTORED)));
 
-        assertRejected(commitAs("consumer-billing-1", Optional.empty()));
+        assertRejected(commitAs("billing", Optional.empty()));
+        assertRejected(commitAs("billing", Optional.empty(), ZERO, new CommittedOffset(RESTORED, "new metadata", 0)));
     }
 
     @Test
-    void anAdminClientThatListedTheReplacedTopicCanStillReset() {
+    void aLateReportDoesNotCountForTheNextRestore() {
         leaveAfterTheRestore();
-        result(commitAs("adminclient-1", Optional.of(new CommitOffsets.Member("consumer-of-replaced-topic", -1))));
-        assertEquals(OLD_POSITION, committed());
+        List<RestoredPositions> earlier = fetchByName("billing");
+        world.metadata.delete("t");
+        importInto("t", OffsetImport.Source.RESTORE);
+
+        earlier.forEach(read -> result(world.coordinator().addReader(read)));
+
+        assertRejected(commitAs("billing", Optional.empty()));
     }
 
     @Test
-    void aMemberThatHasLeftIsRejectedEvenAfterAFetchUntilAnotherClientCommits() {
+    void aReaderOfManyPartitionsMayCommitThemAll() {
+        leaveAfterTheRestore();
+        int count = 2 * OffsetUpkeep.NOTED_AT_ONCE + 1;
+        world.metadata.create("wide", count);
+        List<TopicPartition> all = IntStream.range(0, count)
+                .mapToObj(number -> new TopicPartition("wide", number))
+                .toList();
+        OffsetImport offsets = new OffsetImport(
+                all.stream().collect(Collectors.toMap(each -> each, _ -> CommittedOffset.of(RESTORED))), Set.of());
+        result(world.coordinator().importOffsets(GroupWorld.GROUP, offsets, OffsetImport.Source.RESTORE, () -> {}));
+        assertRejected(commitTo(all.getLast()));
+
+        fetchByName("billing", new FetchOffsets(GroupWorld.GROUP, Optional.of(all)))
+                .forEach(read -> result(world.coordinator().addReader(read)));
+
+        all.forEach(partition -> result(commitTo(partition)));
+    }
+
+    @Test
+    void manyReadersNeitherAdmitAStaleConsumerNorLockOutANewOne() {
+        leaveAfterTheRestore();
+        for (int reader = 0; reader < 2 * RestoreMark.MAX_READERS; reader++) {
+            startReading("tool-" + reader);
+        }
+        assertRejected(commitAs("billing", Optional.empty()));
+
+        startReading("billing");
+        result(commitAs("billing", Optional.empty()));
+    }
+
+    @Test
+    void aMemberThatHasLeftIsRejectedUntilAnotherClientCommits() {
         leaveAfterTheRestore();
         Optional<CommitOffsets.Member> former = Optional.of(new CommitOffsets.Member("a", -1));
-        fetchByName("consumer-billing-1");
-        assertRejected(commitAs("consumer-billing-1", former));
+        startReading("billing-1");
+        assertRejected(commitAs("billing-1", former));
 
-        fetchByName("consumer-billing-2");
-        result(commitAs("consumer-billing-2", Optional.empty()));
-        result(commitAs("consumer-billing-1", former));
-    }
-
-    @Test
-    void anAdminClientNeedsNoFetch() {
-        leaveAfterTheRestore();
-        result(commitAs("adminclient-1", Optional.empty()));
-        assertEquals(OLD_POSITION, committed());
+        startReading("billing-2");
+        result(commitAs("billing-2", Optional.empty()));
+        result(commitAs("billing-1", former));
     }
 
     @Test
@@ -184,16 +217,16 @@ final class RestoredTopicsTest {
         leaveAfterTheRestore();
         world.level = FeatureLevel.JGROUPS_RAFT;
         importInto("restored", OffsetImport.Source.RESTORE);
-        result(commitTo("restored"));
+        result(commitTo(new TopicPartition("restored", 0)));
     }
 
     @Test
     void aRestoreWithoutReplaceMarksItsOffsetsAndALinkDoesNot() {
         leaveAfterTheRestore();
         importInto("restored", OffsetImport.Source.RESTORE);
-        assertRejected(commitTo("restored"));
+        assertRejected(commitTo(new TopicPartition("restored", 0)));
         importInto("mirrored", OffsetImport.Source.LINK);
-        result(commitTo("mirrored"));
+        result(commitTo(new TopicPartition("mirrored", 0)));
     }
 
     private void importInto(String topic, OffsetImport.Source source) {
@@ -205,13 +238,8 @@ final class RestoredTopicsTest {
         endRestore();
     }
 
-    private CompletableFuture<CommitOffsets.Result> commitTo(String topic) {
-        Map<TopicPartition, CommittedOffset> position =
-                Map.of(new TopicPartition(topic, 0), CommittedOffset.of(OLD_POSITION));
-        return world.coordinator()
-                .commit(
-                        new CommitOffsets(GroupWorld.GROUP, Optional.empty(), position),
-                        new RequestContext("consumer-1", "127.0.0.1:50000"));
+    private CompletableFuture<CommitOffsets.Result> commitTo(TopicPartition partition) {
+        return commitAs("billing", Optional.empty(), partition, CommittedOffset.of(OLD_POSITION));
     }
 
     private void leaveAfterTheRestore() {
@@ -219,26 +247,38 @@ final class RestoredTopicsTest {
         var _ = world.stay("a", GroupHeartbeat.LEAVE);
     }
 
-    private void overfillTheMark() {
-        for (int reader = 0; reader < 2 * RestoreMark.MAX_READERS; reader++) {
-            fetchByName("tool-" + reader);
-        }
+    private void startReading(String clientId) {
+        fetchByName(clientId).forEach(read -> result(world.coordinator().addReader(read)));
     }
 
-    private void fetchByName(String clientId) {
-        FetchOffsets.Result fetched = result(world.coordinator()
-                .fetch(
-                        new FetchOffsets(GroupWorld.GROUP, Optional.of(List.of(ZERO))),
-                        new RequestContext(clientId, "127.0.0.1:50001")));
-        assertEquals(
-                RESTORED, Objects.requireNonNull(fetched.offsets().get(ZERO)).offset());
+    private List<RestoredPositions> fetchByName(String clientId) {
+        return fetchByName(clientId, BY_NAME);
+    }
+
+    /** Returns what the replicas were asked to watch. */
+    private List<RestoredPositions> fetchByName(String clientId, FetchOffsets request) {
+        List<RestoredPositions> watched = new ArrayList<>();
+        result(world.coordinator().fetch(request, client(clientId), positions -> {
+            watched.add(positions);
+            return CompletableFuture.completedFuture(null);
+        }));
+        return watched;
     }
 
     private CompletableFuture<CommitOffsets.Result> commitAs(String clientId, Optional<CommitOffsets.Member> member) {
+        return commitAs(clientId, member, ZERO, CommittedOffset.of(OLD_POSITION));
+    }
+
+    private CompletableFuture<CommitOffsets.Result> commitAs(
+            String clientId, Optional<CommitOffsets.Member> member, TopicPartition partition, CommittedOffset offset) {
         return world.coordinator()
                 .commit(
-                        new CommitOffsets(GroupWorld.GROUP, member, Map.of(ZERO, CommittedOffset.of(OLD_POSITION))),
-                        new RequestContext(clientId, "127.0.0.1:50000"));
+                        new CommitOffsets(GroupWorld.GROUP, member, Map.of(partition, offset), Optional.empty(), true),
+                        client(clientId));
+    }
+
+    private static RequestContext client(String clientId) {
+        return new RequestContext(clientId, "127.0.0.1:50000");
     }
 
     private static void assertRejected(CompletableFuture<CommitOffsets.Result> commit) {

@@ -17,7 +17,6 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.ProducerIdentity;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.broker.fake.Logged;
@@ -178,7 +177,7 @@ final class TransactionalCommitsTest {
         result(world.commit(NOBODY, ONE, 5));
         result(commit(A, ZERO, 7));
         FetchOffsets all = new FetchOffsets(GroupWorld.GROUP, Optional.empty(), Optional.empty(), true);
-        FetchOffsets.Result held = result(world.coordinator().fetch(all, RequestContext.LOCAL));
+        FetchOffsets.Result held = result(world.fetch(all));
         assertEquals(Set.of(ZERO), held.unstable());
         assertEquals(Set.of(ONE), held.offsets().keySet());
         end(A, 1, false);
@@ -394,7 +393,7 @@ final class TransactionalCommitsTest {
     private Set<TopicPartition> unstable(TopicPartition... partitions) {
         FetchOffsets request =
                 new FetchOffsets(GroupWorld.GROUP, Optional.of(List.of(partitions)), Optional.empty(), true);
-        return result(world.coordinator().fetch(request, RequestContext.LOCAL)).unstable();
+        return result(world.fetch(request)).unstable();
     }
 
     private Map<TopicPartition, Long> offsets() {
@@ -402,10 +401,7 @@ final class TransactionalCommitsTest {
     }
 
     private Map<TopicPartition, Long> offsets(String group) {
-        return result(world.coordinator().fetch(new FetchOffsets(group, Optional.empty()), RequestContext.LOCAL))
-                .offsets()
-                .entrySet()
-                .stream()
+        return result(world.fetch(new FetchOffsets(group, Optional.empty()))).offsets().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().offset()));
     }
 }

@@ -11,7 +11,6 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.ProducerIdentity;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import java.util.ArrayList;
@@ -208,7 +207,7 @@ final class TransactionalSimulationTest {
     private void assertOffsets() {
         for (String group : GROUPS) {
             Map<TopicPartition, Long> read = new HashMap<>();
-            result(world.coordinator().fetch(new FetchOffsets(group, Optional.empty()), RequestContext.LOCAL))
+            result(world.fetch(new FetchOffsets(group, Optional.empty())))
                     .offsets()
                     .forEach((partition, committed) -> read.put(partition, committed.offset()));
             Map<TopicPartition, Long> right = new HashMap<>();

@@ -8,23 +8,23 @@ import java.util.stream.Stream;
 /**
  * Marks an offset that a restore has stored, until a client's commit replaces it.
  *
- * @param readers the latest clients that have fetched the offset, oldest first. Only their positions can follow from it
+ * @param readers the latest of the group's consumers that have started reading records at the offset, oldest first
  */
 public record RestoreMark(List<Reader> readers) {
     /** The mark that a restore writes. */
     public static final RestoreMark UNREAD = new RestoreMark(List.of());
 
-    /** One more reader replaces the oldest, which then has to fetch the offset again before it can commit. */
+    /** One more reader replaces the oldest, which then has to start at the offset again before it can commit. */
     public static final int MAX_READERS = 32;
 
     /**
-     * A client that has fetched the offset. Hashes keep the mark small whatever the client calls itself.
+     * Identifies a client across its connections to different brokers. Hashes keep the mark small whatever the client calls itself.
      *
      * @param clientId the {@link String#hashCode} of its client ID
      * @param host the {@link String#hashCode} of its host
      */
     public record Reader(int clientId, int host) {
-        /** The sender of a request. Its port is left out, so that a client can reconnect between its fetch and its first commit. */
+        /** The sender of a request. */
         public static Reader of(RequestContext client) {
             return new Reader(
                     client.clientId().hashCode(), Hosts.of(client.remote()).hashCode());

@@ -19,4 +19,9 @@ public record StoredOffset(
     public StoredOffset(CommittedOffset offset, Optional<TopicMark> topic) {
         this(offset, topic, false, Optional.empty());
     }
+
+    /** The same offset with another restore mark. */
+    public StoredOffset with(RestoreMark mark) {
+        return new StoredOffset(offset, topic, isCopied, Optional.of(mark));
+    }
 }
