@@ -88,7 +88,10 @@ public enum FeatureLevel {
      */
     JGROUPS_RAFT(18, Map.of()),
 
-    /** Restored offsets are marked, so that a stale consumer position cannot overwrite them. */
+    /**
+     * Restored offsets are marked, so that a stale consumer position cannot overwrite them. A change of a queue's ordering keeps workers out
+     * across a coordinator failover.
+     */
     RESTORED_OFFSETS(19, Map.of());
 
     /** The highest level that this version supports. */

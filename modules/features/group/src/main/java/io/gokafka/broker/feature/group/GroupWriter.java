@@ -54,8 +54,14 @@ record GroupWriter(
      * @param isHarmless whether an answer does no harm when a replaced leader gives it
      */
     <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> rule, Predicate<T> isHarmless) {
+        return decideOnState(name, state -> rule.apply(state.group(name)), isHarmless);
+    }
+
+    /** The same, for a rule that needs more than the group. */
+    <T> CompletableFuture<T> decideOnState(
+            String name, Function<GroupsState, Outcome<T>> rule, Predicate<T> isHarmless) {
         return decider.decide(name, state -> {
-            Outcome<T> outcome = rule.apply(state.group(name));
+            Outcome<T> outcome = rule.apply(state);
             CoordinatorResult<T> result = result(state, name, outcome);
             return isHarmless.test(outcome.answer()) ? result.unconfirmed() : result;
         });

@@ -44,6 +44,7 @@ final class ShareMembership {
     private final Supplier<FeatureLevel> level;
     private final CoordinatorClock clock;
     private final MemberTimeouts timeouts;
+    private final OrderingFence fence;
     private final LeaderTask expiry;
     private final Map<MemberKey, Long> deadlines = new ConcurrentHashMap<>();
 
@@ -72,6 +73,7 @@ final class ShareMembership {
         this.level = level;
         this.clock = clock;
         this.timeouts = timeouts;
+        this.fence = new OrderingFence(writer, clock, level);
         this.expiry = new LeaderTask(writer.operations(), this::expireAll, ShareMembership::report);
         this.expiryDue = clock.deadline(Duration.ZERO);
     }
@@ -97,12 +99,13 @@ final class ShareMembership {
     private CompletableFuture<ShareGroupHeartbeat.Result> decide(
             ShareGroupHeartbeat request, RequestContext caller, ShareGroupConfig config, Runnable beforeCreation) {
         return writer.askedBy(caller)
-                .decide(
+                .decideOnState(
                         request.group(),
-                        group -> {
+                        state -> {
+                            Group group = state.group(request.group());
                             refuseConsumerGroup(group);
                             if (request.memberEpoch() == ShareGroupHeartbeat.JOIN) {
-                                admit(group, request.memberId(), beforeCreation);
+                                admit(state, group, request.memberId(), beforeCreation);
                             }
                             return decisions.heartbeat(group, request, caller, config.heartbeatInterval());
                         },
@@ -168,28 +171,20 @@ final class ShareMembership {
     /** Runs an operation on a group without members, and refuses new members until the operation has ended. */
     <T> CompletableFuture<T> whileEmpty(String name, boolean create, Supplier<CompletableFuture<T>> operation) {
         level.get().require(FeatureLevel.QUEUES, "share groups");
-        return whileClosed(name, group -> create && !group.isShare() ? creation(group) : checkEmpty(group), operation);
+        Limits.checkGroup(name);
+        closed.merge(name, 1, Integer::sum);
+        return writer.decide(name, group -> create && !group.isShare() ? creation(group) : checkEmpty(group))
+                .thenCompose(_ -> operation.get())
+                .whenComplete((_, _) -> closed.computeIfPresent(name, (_, count) -> count == 1 ? null : count - 1));
     }
 
     /** As {@link #whileEmpty}, for a change of the ordering mode. The group need not exist, and is not created. */
     <T> CompletableFuture<T> changeOrdering(String name, Supplier<CompletableFuture<T>> change) {
-        return whileClosed(name, this::checkNoWorkers, () -> change.get().thenCompose(done -> stillClosed(name, done)));
+        Limits.checkGroup(name);
+        return fence.around(name, this::checkNoWorkers, change);
     }
 
-    /** Only this coordinator keeps workers out, so its successor may have admitted one during the change. */
-    private <T> CompletableFuture<T> stillClosed(String name, T done) {
-        return writer.decide(name, this::checkNoWorkers).handle((_, fault) -> {
-            if (fault != null) {
-                throw new RequestException(
-                        ErrorCode.INDETERMINATE,
-                        "share.ordering.mode was saved, but the coordinator for " + name
-                                + " changed in the meantime. A worker that was joining may have received jobs in the old mode; all later jobs use the new one");
-            }
-            return done;
-        });
-    }
-
-    private Outcome<Boolean> checkNoWorkers(Group group) {
+    private void checkNoWorkers(Group group) {
         int workers = group.shareMembers().size();
         if (workers > 0) {
             throw new RequestException(
@@ -198,16 +193,6 @@ final class ShareMembership {
                             + workers + "); stop them first. A crashed worker counts as connected for "
                             + configs.apply(group.name()).sessionTimeout().toSeconds() + " s");
         }
-        return Outcome.unchanged(true);
-    }
-
-    private <T> CompletableFuture<T> whileClosed(
-            String name, Function<Group, Outcome<Boolean>> check, Supplier<CompletableFuture<T>> operation) {
-        Limits.checkGroup(name);
-        closed.merge(name, 1, Integer::sum);
-        return writer.decide(name, check)
-                .thenCompose(_ -> operation.get())
-                .whenComplete((_, _) -> closed.computeIfPresent(name, (_, count) -> count == 1 ? null : count - 1));
     }
 
     /** Deletes a group without members. The stored state goes first, so that a failure leaves no state without a group. */
@@ -232,11 +217,13 @@ final class ShareMembership {
         expiry.abandon();
         pending.clear();
         deadlines.clear();
+        fence.onLeadership();
         decisions.retain(_ -> false);
     }
 
-    private void admit(Group group, String member, Runnable beforeCreation) {
-        if (closed.containsKey(group.name()) && !group.shareMembers().containsKey(member)) {
+    private void admit(GroupsState state, Group group, String member, Runnable beforeCreation) {
+        boolean isClosed = closed.containsKey(group.name()) || fence.isUp(state, group.name());
+        if (isClosed && !group.shareMembers().containsKey(member)) {
             throw new RequestException(
                     ErrorCode.OVERLOADED,
                     "the offsets or ordering mode of share group " + group.name() + " are being changed; try again");
@@ -287,7 +274,8 @@ final class ShareMembership {
         return writer.operations()
                 .readUnconfirmed(this::overdue)
                 .thenCompose(overdue -> CompletableFuture.allOf(
-                        overdue.stream().map(this::expire).toArray(CompletableFuture<?>[]::new)));
+                        overdue.stream().map(this::expire).toArray(CompletableFuture<?>[]::new)))
+                .thenCompose(_ -> fence.expire());
     }
 
     /** Also starts the sessions of new members, and forgets former members. */

@@ -14,6 +14,7 @@ import io.gokafka.broker.feature.group.state.ClassicTraits;
 import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupRecordCodec;
+import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Identity;
 import io.gokafka.broker.feature.group.state.Member;
 import io.gokafka.broker.feature.group.state.PartitionSets;
@@ -29,7 +30,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -112,6 +115,25 @@ final class GroupRecordCodecTest {
     @MethodSource("ofShareGroups")
     void recordsOfShareGroupsNeedTheirLevel(GroupRecord change) {
         assertEquals(FeatureLevel.QUEUES, GroupRecordCodec.encode(change).needs());
+    }
+
+    @Test
+    void aFenceNeedsItsLevelAndSurvivesASnapshot() {
+        StateRecord raised = GroupRecordCodec.encode(new GroupRecord.Fence("g", true));
+        assertEquals(FeatureLevel.RESTORED_OFFSETS, raised.needs());
+        GroupsState state = new GroupsState();
+        state.restore(new ByteWriter()
+                .number(1)
+                .number(1)
+                .bytes(raised.key())
+                .bytes(Objects.requireNonNull(raised.value()))
+                .toBytes());
+
+        GroupsState copy = new GroupsState();
+        copy.restore(state.image());
+
+        assertEquals(Set.of("g"), copy.fenced());
+        assertEquals(new GroupRecord.Fence("g", false), GroupRecordCodec.decode(raised.key(), null));
     }
 
     @ParameterizedTest

@@ -200,6 +200,63 @@ final class ShareMembershipTest {
     }
 
     @Test
+    void aNewCoordinatorKeepsWorkersOutUntilTheOrderingChangeIsRepeated() {
+        failOverDuringAnOrderingChange();
+        failure(ErrorCode.OVERLOADED, send("a", ShareGroupHeartbeat.JOIN, "jobs"));
+        assertEquals(List.of(), result(world.coordinator().list()).groups());
+
+        result(world.coordinator().changeOrdering(GROUP, () -> CompletableFuture.completedFuture("done")));
+
+        assertTrue(join("a").memberEpoch() > 0);
+    }
+
+    @Test
+    void anOrderingChangeThatNobodyRepeatsKeepsWorkersOutOnlyForAWhile() {
+        failOverDuringAnOrderingChange();
+        world.pass(Duration.ofSeconds(1));
+        world.pass(OrderingFence.INHERITED_FOR.minusSeconds(1));
+        failure(ErrorCode.OVERLOADED, send("a", ShareGroupHeartbeat.JOIN, "jobs"));
+
+        world.pass(Duration.ofSeconds(1));
+
+        assertTrue(join("a").memberEpoch() > 0);
+    }
+
+    @Test
+    void aFailedOrderingChangeAdmitsWorkersAtOnce() {
+        RequestException invalid = new RequestException(ErrorCode.INVALID_REQUEST, "unknown mode");
+        failure(
+                ErrorCode.INVALID_REQUEST,
+                world.coordinator().changeOrdering(GROUP, () -> CompletableFuture.failedFuture(invalid)));
+
+        assertTrue(join("a").memberEpoch() > 0);
+    }
+
+    @Test
+    void belowItsFeatureLevelTheFenceIsNotStoredAndTheChangeReportsAnEarlyWorker() {
+        world.level = FeatureLevel.JGROUPS_RAFT;
+        CompletableFuture<String> change = new CompletableFuture<>();
+        var answer = world.coordinator().changeOrdering(GROUP, () -> change);
+        failure(ErrorCode.OVERLOADED, send("a", ShareGroupHeartbeat.JOIN, "jobs"));
+        world.failOver();
+        assertTrue(join("a").memberEpoch() > 0);
+
+        change.complete("done");
+
+        failure(ErrorCode.INDETERMINATE, answer);
+    }
+
+    private void failOverDuringAnOrderingChange() {
+        CompletableFuture<Boolean> started = new CompletableFuture<>();
+        var _ = world.coordinator().changeOrdering(GROUP, () -> {
+            started.complete(true);
+            return new CompletableFuture<>();
+        });
+        result(started);
+        world.failOver();
+    }
+
+    @Test
     void aGroupIsDeletedOnlyWithoutMembersAndAfterItsState() {
         DeleteGroup request = new DeleteGroup(GROUP);
         join("a");

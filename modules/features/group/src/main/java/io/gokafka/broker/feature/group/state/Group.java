@@ -201,7 +201,7 @@ public final class Group {
                 HeapSize.ofGeneration(generation) - HeapSize.ofGeneration(classic);
             case GroupRecord.ShareMembership(var _, var id, var member) ->
                 HeapSize.ofShareMember(id, member.orElse(null)) - HeapSize.ofShareMember(id, shareMembers.get(id));
-            case GroupRecord.End _, GroupRecord.ShareEpoch _ -> 0;
+            case GroupRecord.End _, GroupRecord.ShareEpoch _, GroupRecord.Fence _ -> 0;
         };
     }
 
@@ -246,6 +246,7 @@ public final class Group {
                 shareMembers = shareMembers.isEmpty() ? new TreeMap<>() : shareMembers;
                 put(shareMembers, id, member);
             }
+            case GroupRecord.Fence _ -> {}
         }
     }
 

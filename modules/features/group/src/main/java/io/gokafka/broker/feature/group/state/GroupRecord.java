@@ -46,6 +46,9 @@ public sealed interface GroupRecord {
     /** Makes the group a share group, and counts the changes of its members and their assignments. */
     record ShareEpoch(String group, Optional<Integer> epoch) implements GroupRecord {}
 
+    /** Keeps workers out while the ordering mode changes. The group need not exist, so this is part of {@link GroupsState}, not of the group. */
+    record Fence(String group, boolean isUp) implements GroupRecord {}
+
     /** A member of a share group. */
     record ShareMembership(String group, String memberId, Optional<ShareMember> member) implements GroupRecord {}
 }

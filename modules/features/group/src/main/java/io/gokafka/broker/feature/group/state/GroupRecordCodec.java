@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   7     end      producer id
  *   8     share    -
  *   9     sharer   member id
+ *   10    fence    -
  * value   version (1 unless said), then by type; null removes what the key names
  *   1     offset   see {@link OffsetCodec}
  *   2     header   see {@link HeaderCodec}
@@ -34,10 +35,12 @@ import org.jspecify.annotations.Nullable;
  *   7     end      producer epoch, transaction, 1 if it commits, else 0
  *   8     share    epoch
  *   9     sharer   see {@link ShareMember}
+ *   10    fence    -
  * partitions       [topic, [distance to the partition before, the first to 0]]
  * </pre>
  *
- * <p>Types 6 and 7 are written from {@link FeatureLevel#TRANSACTIONS} on, types 8 and 9 (share groups) from {@link FeatureLevel#QUEUES} on.
+ * <p>Types 6 and 7 are written from {@link FeatureLevel#TRANSACTIONS} on, types 8 and 9 (share groups) from {@link FeatureLevel#QUEUES} on,
+ * and type 10 from {@link FeatureLevel#RESTORED_OFFSETS} on.
  * An end depends on what was written before it, so the log cannot be compacted
  * by keys. A type or version that is not known is refused: a
  * replica that skipped it would drift away from the others.
@@ -52,6 +55,7 @@ public final class GroupRecordCodec {
     private static final int END = 7;
     private static final int SHARE_EPOCH = 8;
     private static final int SHARE_MEMBER = 9;
+    private static final int FENCE = 10;
 
     private GroupRecordCodec() {}
 
@@ -102,6 +106,9 @@ public final class GroupRecordCodec {
                         key(SHARE_MEMBER, group).text(id).toBytes(),
                         value(member.map(m -> m.write(version(1)))),
                         FeatureLevel.QUEUES);
+            case GroupRecord.Fence(String group, boolean isUp) ->
+                new StateRecord(
+                        key(FENCE, group).toBytes(), isUp ? version(1).toBytes() : null, FeatureLevel.RESTORED_OFFSETS);
         };
     }
 
@@ -128,6 +135,9 @@ public final class GroupRecordCodec {
             case SHARE_MEMBER ->
                 new GroupRecord.ShareMembership(
                         group, key.text(), read(value, 1, (from, version) -> ShareMember.read(from)));
+            case FENCE ->
+                new GroupRecord.Fence(
+                        group, read(value, 1, (from, version) -> true).isPresent());
             default -> throw new IllegalArgumentException("unknown group record type: " + type);
         };
         key.end();

@@ -51,6 +51,8 @@ public final class GroupsState implements BudgetedState {
     /** Which groups have offsets that wait for the end of a transaction, by its producer. */
     private final Map<Long, SortedSet<String>> waiting = new HashMap<>();
 
+    private final SortedSet<String> fenced = new TreeSet<>();
+
     /** See {@link Group#excess}; of all groups. */
     private long excess;
 
@@ -112,21 +114,27 @@ public final class GroupsState implements BudgetedState {
     public byte[] image() {
         // Group by group, because one growing buffer would take up to three times the size of the image.
         List<byte[]> parts = new ArrayList<>();
-        long count = 0;
+        long count = fenced.size();
         for (Group group : groups.values()) {
-            ByteWriter part = new ByteWriter();
-            for (GroupRecord record : group.records()) {
-                StateRecord bytes = GroupRecordCodec.encode(record);
-                part.bytes(bytes.key()).bytes(present(bytes.value()));
-                count++;
-            }
-            parts.add(part.toBytes());
+            List<GroupRecord> records = group.records();
+            count += records.size();
+            parts.add(encode(records));
         }
+        fenced.forEach(name -> parts.add(encode(List.of(new GroupRecord.Fence(name, true)))));
         parts.addFirst(new ByteWriter().number(IMAGE_VERSION).number(count).toBytes());
         ByteBuffer image =
                 ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
         parts.forEach(image::put);
         return image.array();
+    }
+
+    private static byte[] encode(List<GroupRecord> records) {
+        ByteWriter part = new ByteWriter();
+        for (GroupRecord record : records) {
+            StateRecord bytes = GroupRecordCodec.encode(record);
+            part.bytes(bytes.key()).bytes(present(bytes.value()));
+        }
+        return part.toBytes();
     }
 
     /**
@@ -143,6 +151,7 @@ public final class GroupsState implements BudgetedState {
         groups.values().forEach(group -> memory.add(group.name(), -group.bytes()));
         groups.clear();
         waiting.clear();
+        fenced.clear();
         excess = 0;
         read(image, this::apply);
     }
@@ -167,12 +176,25 @@ public final class GroupsState implements BudgetedState {
         return waiting.values().stream().flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The groups with a {@linkplain GroupRecord.Fence fence}. */
+    public Set<String> fenced() {
+        return Collections.unmodifiableSet(fenced);
+    }
+
     /** What long names take, as {@link Group#excess} counts it. */
     public long excess() {
         return excess;
     }
 
     private void apply(GroupRecord change) {
+        switch (change) {
+            case GroupRecord.Fence fence when fence.isUp() -> fenced.add(fence.group());
+            case GroupRecord.Fence fence -> fenced.remove(fence.group());
+            default -> applyToGroup(change);
+        }
+    }
+
+    private void applyToGroup(GroupRecord change) {
         Group group = groups.computeIfAbsent(change.group(), Group::new);
         excess -= group.excess();
         Set<Long> producers = group.pending().producersOf(change);

@@ -1,0 +1,130 @@
+package io.gokafka.broker.feature.group;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.broker.coordinator.CoordinatorClock;
+import io.gokafka.broker.coordinator.CoordinatorResult;
+import io.gokafka.broker.feature.group.state.Group;
+import io.gokafka.broker.feature.group.state.GroupRecord;
+import io.gokafka.broker.feature.group.state.GroupsState;
+import io.gokafka.broker.feature.group.state.Outcome;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Keeps workers out of a share group while its ordering mode changes. From feature level 19 on, the fence is replicated, so it survives a
+ * coordinator failover. The new coordinator cannot know when the old one finishes, so it lifts the fence after {@link #INHERITED_FOR}, or as soon as
+ * the change is repeated.
+ *
+ * <p>Threading: thread-safe; nothing blocks.
+ */
+final class OrderingFence {
+    static final Duration INHERITED_FOR = Duration.ofSeconds(30);
+
+    private final GroupWriter writer;
+    private final CoordinatorClock clock;
+    private final Supplier<FeatureLevel> level;
+
+    /** The number of changes that this coordinator is running, by group. */
+    private final Map<String, Integer> running = new ConcurrentHashMap<>();
+
+    /** When to lift the stored fences that no running change owns. */
+    private final Map<String, Long> deadlines = new ConcurrentHashMap<>();
+
+    OrderingFence(GroupWriter writer, CoordinatorClock clock, Supplier<FeatureLevel> level) {
+        this.writer = writer;
+        this.clock = clock;
+        this.level = level;
+    }
+
+    boolean isUp(GroupsState state, String name) {
+        return running.containsKey(name) || state.fenced().contains(name);
+    }
+
+    /**
+     * Runs a change behind the fence. If the coordinator moves meanwhile, this fails with {@code NOT_COORDINATOR} so that the caller repeats the
+     * change there, or with {@code INDETERMINATE} if a worker may have been admitted.
+     *
+     * @param checkNoWorkers rejects the change by throwing
+     */
+    <T> CompletableFuture<T> around(
+            String name, Consumer<Group> checkNoWorkers, Supplier<CompletableFuture<T>> change) {
+        boolean isStored = level.get().includes(FeatureLevel.RESTORED_OFFSETS);
+        long holdsUntil = clock.deadline(isStored ? INHERITED_FOR : Duration.ZERO);
+        running.merge(name, 1, Integer::sum);
+        CompletableFuture<T> changed = decide(name, state -> {
+                    checkNoWorkers.accept(state.group(name));
+                    deadlines.remove(name);
+                    return isStored ? List.of(new GroupRecord.Fence(name, true)) : List.of();
+                })
+                .thenCompose(_ -> change.get())
+                .thenCompose(done -> confirm(name, checkNoWorkers, holdsUntil).thenApply(_ -> done));
+        return changed.handle((_, _) -> running.computeIfPresent(name, (_, count) -> count == 1 ? null : count - 1))
+                .thenCompose(_ -> lift(name, true).exceptionally(_ -> false)) // otherwise the fence expires
+                .thenCompose(_ -> changed);
+    }
+
+    private CompletableFuture<Boolean> confirm(String name, Consumer<Group> checkNoWorkers, long holdsUntil) {
+        return decide(name, state -> {
+                    checkNoWorkers.accept(state.group(name));
+                    return List.of();
+                })
+                .exceptionally(_ -> {
+                    throw clock.isPast(holdsUntil)
+                            ? new RequestException(
+                                    ErrorCode.INDETERMINATE,
+                                    "share.ordering.mode was saved, but the coordinator for " + name
+                                            + " changed in the meantime. A worker that was joining may have received jobs in the old mode; all later jobs use the new one")
+                            : new RequestException(
+                                    ErrorCode.NOT_COORDINATOR,
+                                    "the coordinator for " + name + " changed; repeat the request");
+                });
+    }
+
+    /** Lifts the inherited fences whose time is up. */
+    CompletableFuture<Void> expire() {
+        return writer.operations()
+                .readUnconfirmed(state -> {
+                    deadlines.keySet().retainAll(state.fenced());
+                    return state.fenced().stream().filter(this::isOverdue).toList();
+                })
+                .thenCompose(overdue -> CompletableFuture.allOf(
+                        overdue.stream().map(name -> lift(name, false)).toArray(CompletableFuture<?>[]::new)));
+    }
+
+    void onLeadership() {
+        deadlines.clear();
+    }
+
+    private boolean isOverdue(String name) {
+        return !running.containsKey(name)
+                && clock.isPast(deadlines.computeIfAbsent(name, _ -> clock.deadline(INHERITED_FOR)));
+    }
+
+    private CompletableFuture<Boolean> lift(String name, boolean atOnce) {
+        return decide(
+                name,
+                state -> state.fenced().contains(name) && (atOnce ? !running.containsKey(name) : isOverdue(name))
+                        ? List.of(new GroupRecord.Fence(name, false))
+                        : List.of());
+    }
+
+    /** Skips the limits on groups, because a fence creates no group and must always be liftable. */
+    private CompletableFuture<Boolean> decide(String name, Function<GroupsState, List<GroupRecord>> rule) {
+        return writer.decider()
+                .decide(
+                        name,
+                        state -> CoordinatorResult.of(
+                                new Outcome<>(rule.apply(state), true)
+                                        .toDecision()
+                                        .records(),
+                                true));
+    }
+}
