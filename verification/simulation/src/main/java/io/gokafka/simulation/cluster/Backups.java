@@ -29,6 +29,7 @@ final class Backups {
     private final Cluster cluster;
     private final Operator operator;
     private final Workload workload;
+    private final StandaloneConsumer standalone;
 
     /** What was acknowledged before each ticket was asked for, and before each backup that is known to answer a ticket. */
     private final NavigableMap<Long, Set<String>> beforeTickets = new TreeMap<>();
@@ -41,10 +42,16 @@ final class Backups {
         this.cluster = cluster;
         this.operator = operator;
         this.workload = workload;
+        this.standalone = new StandaloneConsumer(operator);
     }
 
     long restored() {
         return restored;
+    }
+
+    /** Adds what every backup must contain. Call once the workload's topics exist. */
+    void prepare() throws InterruptedException {
+        standalone.commitFirstOffset();
     }
 
     /** Asks for backups on the returned thread until {@link #end}. */
@@ -65,6 +72,7 @@ final class Backups {
             Backup backup = all.remove(cluster.chance().below(all.size()));
             restore(backup.id(), faults, i == 0);
             workload.checkRestored(beforeBackups.getOrDefault(backup.id(), Set.of()));
+            standalone.checkRestored();
             restored++;
         }
     }
