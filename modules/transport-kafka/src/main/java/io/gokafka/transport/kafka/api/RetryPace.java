@@ -21,23 +21,25 @@ public final class RetryPace {
     private final AtomicInteger failures = new AtomicInteger();
 
     /** Delays a response if both it and the previous responses were failures. */
-    public <R> CompletableFuture<R> pace(CompletableFuture<R> response, Predicate<R> isInVain) {
-        return response.thenCompose(ready -> {
-            int delay = delayMillis(isInVain.test(ready), Integer.MAX_VALUE);
-            return delay == 0
-                    ? response
-                    : new CompletableFuture<R>().completeOnTimeout(ready, delay, TimeUnit.MILLISECONDS);
-        });
+    public <R> CompletableFuture<R> pace(CompletableFuture<R> response, Predicate<R> hasFailed) {
+        return response.thenCompose(ready -> delayed(ready, delayMillis(hasFailed.test(ready), Integer.MAX_VALUE)));
+    }
+
+    /** Completes with the response after this delay, or at once if the delay is not positive. */
+    public static <R> CompletableFuture<R> delayed(R response, int millis) {
+        return millis <= 0
+                ? CompletableFuture.completedFuture(response)
+                : new CompletableFuture<R>().completeOnTimeout(response, millis, TimeUnit.MILLISECONDS);
     }
 
     /**
      * How long to delay a response, in milliseconds.
      *
-     * @param isInVain whether the response has errors and no records
+     * @param hasFailed whether the response has errors and no records
      * @param maxWaitMillis how long the client is willing to wait
      */
-    public int delayMillis(boolean isInVain, int maxWaitMillis) {
-        if (!isInVain) {
+    public int delayMillis(boolean hasFailed, int maxWaitMillis) {
+        if (!hasFailed) {
             failures.set(0);
             return 0;
         }

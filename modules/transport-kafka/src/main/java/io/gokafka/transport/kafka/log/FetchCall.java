@@ -324,7 +324,7 @@ final class FetchCall {
 
     /** A response that was cut short is not delayed: it has already waited, and another request is queued behind it. */
     private void completeAtPace(FetchResponseData response) {
-        int delay = isCutShort ? 0 : call.history().fetches().delayMillis(isInVain(response), request.maxWaitMs());
+        int delay = isCutShort ? 0 : call.history().fetches().delayMillis(hasFailed(response), request.maxWaitMs());
         if (delay == 0) {
             complete(response);
         } else {
@@ -334,7 +334,7 @@ final class FetchCall {
         }
     }
 
-    private static boolean isInVain(FetchResponseData response) {
+    private static boolean hasFailed(FetchResponseData response) {
         boolean hasErrors = false;
         for (var topic : response.responses()) {
             for (var partition : topic.partitions()) {

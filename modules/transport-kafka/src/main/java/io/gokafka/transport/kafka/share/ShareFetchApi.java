@@ -12,13 +12,13 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
+import io.gokafka.transport.kafka.api.RetryPace;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -137,7 +137,7 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
                 .toList();
         int delay = (int) Math.min(fetch.maxWait().toMillis(), delayMillis(fetch, result, call));
         return ShareLeaders.of(elsewhere, requests, topics, call)
-                .thenCompose(leaders -> delayed(ShareFetchAnswer.of(result, leaders), delay));
+                .thenCompose(leaders -> RetryPace.delayed(ShareFetchAnswer.of(result, leaders), delay));
     }
 
     private static CompletableFuture<ShareFetchResponseData> refusal(Failure failure, ShareFetchRequestData request) {
@@ -146,7 +146,8 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
                 .setErrorMessage(failure.message());
         boolean isMendedByNewSession = failure.code() == ErrorCode.SHARE_SESSION_NOT_FOUND
                 || failure.code() == ErrorCode.INVALID_SHARE_SESSION_EPOCH;
-        return delayed(response, isMendedByNewSession ? 0 : Math.min(request.maxWaitMs(), REFUSAL_DELAY_MILLIS));
+        return RetryPace.delayed(
+                response, isMendedByNewSession ? 0 : Math.min(request.maxWaitMs(), REFUSAL_DELAY_MILLIS));
     }
 
     /** As in Kafka, a fetch for 0 bytes gets no records. Without a delay, its client would repeat it in a busy loop. */
@@ -154,11 +155,11 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
         if (fetch.maxBytes() == 0 && fetch.sessionEpoch() != ShareFetch.CLOSE && acknowledgesNothing(fetch)) {
             return REFUSAL_DELAY_MILLIS;
         }
-        return call.history().fetches().delayMillis(isInVain(fetch, result), Integer.MAX_VALUE);
+        return call.history().fetches().delayMillis(hasFailed(fetch, result), Integer.MAX_VALUE);
     }
 
     /** Whether a response has failures and nothing that the client is waiting for: no records and no acknowledgment results. */
-    private static boolean isInVain(ShareFetch fetch, ShareFetch.Result result) {
+    private static boolean hasFailed(ShareFetch fetch, ShareFetch.Result result) {
         return result.partitions().stream().anyMatch(each -> each.failure().isPresent())
                 && result.partitions().stream().allMatch(each -> each.acquired().isEmpty())
                 && acknowledgesNothing(fetch);
@@ -167,12 +168,5 @@ final class ShareFetchApi extends AbstractApi<ShareFetchRequestData> {
     private static boolean acknowledgesNothing(ShareFetch fetch) {
         return fetch.partitions().stream()
                 .allMatch(each -> each.acknowledgements().isEmpty());
-    }
-
-    private static CompletableFuture<ShareFetchResponseData> delayed(ShareFetchResponseData response, int millis) {
-        return millis <= 0
-                ? CompletableFuture.completedFuture(response)
-                : new CompletableFuture<ShareFetchResponseData>()
-                        .completeOnTimeout(response, millis, TimeUnit.MILLISECONDS);
     }
 }
