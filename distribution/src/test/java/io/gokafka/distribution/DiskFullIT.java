@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
@@ -226,6 +227,8 @@ class DiskFullIT {
                     awaitLogged(full, "Replica of " + log, " stopped: ");
                 }
                 traffic.awaitMore(200); // from the others
+                Await.until(
+                        "the full broker names the new leader", TestCluster.TIMEOUT, () -> namesAnotherLeader(full));
 
                 disk(full).free();
                 awaitLogged(full, "Reopening the metadata log");
@@ -241,6 +244,17 @@ class DiskFullIT {
                 assertEquals(sent, SteadyTraffic.read(client, PARTITION, sent.size()));
                 assertTrue(full.isRunning(), full.logText());
             }
+        }
+    }
+
+    /** A new client gets its first metadata from its bootstrap broker. */
+    private static boolean namesAnotherLeader(BrokerNode node) {
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", node.kafka()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            Node leader = producer.partitionsFor(PARTITION.topic()).getFirst().leader();
+            return leader != null && !node.kafka().endsWith(":" + leader.port());
         }
     }
 

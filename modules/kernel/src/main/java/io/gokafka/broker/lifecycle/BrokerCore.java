@@ -25,6 +25,7 @@ import io.gokafka.broker.metadata.control.ThrottleUpdates;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.ConsensusLimits;
+import io.gokafka.broker.request.ForwardedLookups;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.LostBrokerRequests;
 import io.gokafka.broker.request.RequestHandlers;
@@ -111,6 +112,7 @@ final class BrokerCore implements AutoCloseable {
         clocks.install(installed, base.directory().path(), base.running().ready());
         addWarnings(installed);
         features.install(installed);
+        ForwardedLookups.install(kernel);
         LostBrokerRequests.refuse(kernel);
 
         PartitionHost host = replicas.openPartitions(kernel, installed, parts);

@@ -21,6 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,15 +54,20 @@ public final class RequestRouter implements Requests {
      *
      * @throws IllegalStateException if the request type has no handler
      */
-    @SuppressWarnings("unchecked") // add() pairs each kind with a handler of its type
     public <Q extends Request<R>, R extends Response> void addCase(
             Class<Q> kind, Predicate<Q> applies, Handler<Q, R> handler) {
+        this.<Q, R>wrap(
+                kind,
+                others -> (request, context) -> (applies.test(request) ? handler : others).handle(request, context));
+    }
+
+    @SuppressWarnings("unchecked") // add() pairs each kind with a handler of its type
+    <Q extends Request<R>, R extends Response> void wrap(Class<Q> kind, UnaryOperator<Handler<Q, R>> wrapper) {
         Handler<Q, R> others = (Handler<Q, R>) handlers.get(kind);
         if (others == null) {
             throw new IllegalStateException(kind.getSimpleName() + " has no handler for the other cases");
         }
-        Handler<Q, R> both = (request, context) -> (applies.test(request) ? handler : others).handle(request, context);
-        handlers.put(kind, both);
+        handlers.put(kind, wrapper.apply(others));
     }
 
     /**
