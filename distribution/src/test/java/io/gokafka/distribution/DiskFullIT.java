@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.Await;
@@ -229,6 +230,7 @@ class DiskFullIT {
                 traffic.awaitMore(200); // from the others
                 Await.until(
                         "the full broker names the new leader", TestCluster.TIMEOUT, () -> namesAnotherLeader(full));
+                createTopicThrough(full);
 
                 disk(full).free();
                 awaitLogged(full, "Reopening the metadata log");
@@ -244,6 +246,14 @@ class DiskFullIT {
                 assertEquals(sent, SteadyTraffic.read(client, PARTITION, sent.size()));
                 assertTrue(full.isRunning(), full.logText());
             }
+        }
+    }
+
+    /** The operation's time runs out before a request to a broker that waits for a metadata leader would. */
+    private static void createTopicThrough(BrokerNode node) {
+        ClientConfig config = ClientConfig.of(node.grpc());
+        try (GokafkaClient client = GokafkaClient.connect(config.withOperationTimeout(config.requestTimeout()))) {
+            client.topics().create("created", 1, 3, Map.of());
         }
     }
 

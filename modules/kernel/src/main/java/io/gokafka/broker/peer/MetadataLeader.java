@@ -76,6 +76,14 @@ public final class MetadataLeader {
             // The forwarding broker finds the leader and retries on its own, so fail fast if leadership has moved.
             return attempt(request, here, false, ONE_TRY);
         }
+        if (!context.equals(RequestContext.LOCAL) && metadata.replica().fault().isPresent()) {
+            // It will hear of no leader, and its ACLs may be out of date.
+            throw new RequestException(
+                    ErrorCode.NO_LEADER,
+                    "broker " + self
+                            + " cannot make changes because its metadata replica has stopped; send the request to"
+                            + " another broker, and check this one's disk with 'gokafka status'");
+        }
         return untilDone(
                 () -> attempt(request, here, true, shorter(ONE_TRY, atMost)),
                 MetadataLeader::hasCertainlyFailed,
