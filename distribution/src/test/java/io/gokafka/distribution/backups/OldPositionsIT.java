@@ -89,6 +89,8 @@ final class OldPositionsIT {
             readToTheEnd(stale);
             assertEquals(RESTORED, committed(stale));
             assertThrows(CommitFailedException.class, stale::commitSync);
+            assertThrows(
+                    CommitFailedException.class, () -> stale.commitSync(Map.of(ORDERS, new OffsetAndMetadata(END))));
             assertEquals(RESTORED, committed(monitor));
 
             stale.seek(ORDERS, committed(stale));
@@ -174,13 +176,12 @@ final class OldPositionsIT {
                 Admin tool = Admin.create(kafka.config("client.id", "console"));
                 GokafkaClient client = cluster.connect()) {
             alter(admin, "admin", OLD);
-            Kafka.get(tool.listConsumerGroupOffsets("tool").all());
-            alter(tool, "tool", OLD);
+            alter(tool, "tool", 1);
             cluster.run("groups", "reset", "reset", "--topic", ORDERS.topic(), "--to-offset", "" + OLD);
 
             for (String group : List.of("admin", "tool", "reset")) {
                 assertEquals(
-                        List.of(OLD),
+                        List.of(group.equals("tool") ? 1 : OLD),
                         client.groups().offsets(group).values().stream()
                                 .map(offset -> offset.offset())
                                 .toList());

@@ -17,17 +17,22 @@ import java.util.function.Supplier;
 public final class ImageTopics implements TopicView {
     private final Supplier<IndexedImage> images;
     private final BiPredicate<ClusterImage, UUID> isBeingRestored;
+    private final BiPredicate<ClusterImage, UUID> isFilledByRestore;
     private volatile Named named = new Named(ClusterImage.EMPTY, Set.of());
 
     /** Creates a view that reads the current image on each call. */
     public ImageTopics(Supplier<IndexedImage> images) {
-        this(images, (_, _) -> false);
+        this(images, (_, _) -> false, (_, _) -> false);
     }
 
-    /** The predicate implements {@link #isBeingRestored} for a topic ID. */
-    public ImageTopics(Supplier<IndexedImage> images, BiPredicate<ClusterImage, UUID> isBeingRestored) {
+    /** The predicates implement {@link #isBeingRestored} and {@link #isFilledByRestore} for a topic ID. */
+    public ImageTopics(
+            Supplier<IndexedImage> images,
+            BiPredicate<ClusterImage, UUID> isBeingRestored,
+            BiPredicate<ClusterImage, UUID> isFilledByRestore) {
         this.images = images;
         this.isBeingRestored = isBeingRestored;
+        this.isFilledByRestore = isFilledByRestore;
     }
 
     @Override
@@ -56,10 +61,19 @@ public final class ImageTopics implements TopicView {
 
     @Override
     public boolean isBeingRestored(String topic) {
+        return isCopyThat(isBeingRestored, topic);
+    }
+
+    @Override
+    public boolean isFilledByRestore(String topic) {
+        return isCopyThat(isFilledByRestore, topic);
+    }
+
+    private boolean isCopyThat(BiPredicate<ClusterImage, UUID> condition, String topic) {
         ClusterImage image = images.get().image();
         return !image.copies().all().isEmpty()
                 && image.topic(topic)
-                        .filter(found -> isBeingRestored.test(image, found.id()))
+                        .filter(found -> condition.test(image, found.id()))
                         .isPresent();
     }
 

@@ -35,4 +35,9 @@ public interface TopicView {
     default boolean isBeingRestored(String topic) {
         return false;
     }
+
+    /** Whether any restore in progress is filling the topic, even one that leaves the offsets of active groups alone. */
+    default boolean isFilledByRestore(String topic) {
+        return isBeingRestored(topic);
+    }
 }

@@ -77,15 +77,16 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        boolean fromConsumer = member.isEmpty()
-                && !isAdmin(call)
-                && !wanted.looksLikeReset(call.history().offsets());
+        boolean fromConsumer = member.isEmpty() && !isAdmin(call);
         CommitOffsets commit =
                 new CommitOffsets(request.groupId(), member, wanted.offsets(), Optional.empty(), fromConsumer);
         return wanted.commit(requests, commit, call, code -> error(code, call.version()), response);
     }
 
-    /** Recognizes the default client IDs of Java's admin client, also inside Kafka Connect. */
+    /**
+     * An admin client sends the same request as a consumer that uses {@code assign()}, so only its default client IDs, in Java and in Kafka
+     * Connect, show that a commit is a reset.
+     */
     private static boolean isAdmin(Call call) {
         String id = call.context().clientId();
         return id.startsWith("adminclient-") || id.startsWith("connector-adminclient-");

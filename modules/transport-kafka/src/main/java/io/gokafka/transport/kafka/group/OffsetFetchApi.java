@@ -1,6 +1,5 @@
 package io.gokafka.transport.kafka.group;
 
-import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.Requests;
@@ -10,7 +9,6 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
-import io.gokafka.transport.kafka.api.OffsetOrigins;
 import io.gokafka.transport.kafka.api.Uuids;
 import java.util.Comparator;
 import java.util.List;
@@ -79,28 +77,10 @@ final class OffsetFetchApi extends AbstractApi<OffsetFetchRequestData> {
                 stable);
         return Answers.map(
                 requests.submit(request, call.context()),
-                found -> {
-                    noteTold(request, found, call.history().offsets());
-                    return question.topics().isPresent()
-                            ? OffsetAnswer.of(question, found, hidden)
-                            : OffsetAnswer.ofAll(question, found, byId ? Optional.of(topics) : Optional.empty());
-                },
+                found -> question.topics().isPresent()
+                        ? OffsetAnswer.of(question, found, hidden)
+                        : OffsetAnswer.ofAll(question, found, byId ? Optional.of(topics) : Optional.empty()),
                 failure -> OffsetAnswer.failed(question, GroupErrors.ofOffsets(failure.code())));
-    }
-
-    private void noteTold(FetchOffsets request, FetchOffsets.Result found, OffsetOrigins origins) {
-        if (request.partitions().isPresent()) {
-            request.partitions()
-                    .get()
-                    .forEach(each ->
-                            topics.find(each.topic()).ifPresent(topic -> origins.told(topic, each.partition())));
-        } else {
-            found.offsets().keySet().stream()
-                    .map(TopicPartition::topic)
-                    .distinct()
-                    .flatMap(name -> topics.find(name).stream())
-                    .forEach(origins::listed);
-        }
     }
 
     private OffsetQuestion question(OffsetFetchRequestGroup group, Call call) {

@@ -10,12 +10,13 @@ import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
-import io.gokafka.transport.kafka.api.OffsetOrigins;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ final class WantedOffsets {
     private final Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
     private final List<Pending> pending = new ArrayList<>();
 
+    private final Set<TopicDirectory.Topic> topics = new HashSet<>();
     private final boolean knowsTopics;
 
     /**
@@ -56,7 +58,7 @@ final class WantedOffsets {
             int leaderEpoch,
             @Nullable String note) {}
 
-    private record Pending(TopicDirectory.Topic topic, TopicPartition partition, Consumer<Errors> refusal) {}
+    private record Pending(TopicPartition partition, Consumer<Errors> refusal) {}
 
     /**
      * Adds one partition's offset.
@@ -85,23 +87,13 @@ final class WantedOffsets {
         }
         TopicPartition partition = new TopicPartition(topic.get().name(), wanted.index());
         offsets.put(partition, new CommittedOffset(wanted.offset(), note, 0, wanted.leaderEpoch()));
-        pending.add(new Pending(topic.get(), partition, refusal));
+        pending.add(new Pending(partition, refusal));
+        topics.add(topic.get());
     }
 
     /** The offsets that passed validation. */
     Map<TopicPartition, CommittedOffset> offsets() {
         return offsets;
-    }
-
-    /**
-     * Whether this is how a tool resets offsets: it has just looked at them, and sends no leader epochs because it has read no records. Otherwise, an
-     * admin client sends the same request as a consumer that uses {@code assign()}.
-     */
-    boolean looksLikeReset(OffsetOrigins origins) {
-        return offsets.values().stream().allMatch(offset -> offset.term() < 0)
-                && pending.stream()
-                        .allMatch(one ->
-                                origins.knowsOffset(one.topic(), one.partition().partition()));
     }
 
     /** The committing member; empty for a client outside the group. */
@@ -121,10 +113,7 @@ final class WantedOffsets {
         return Answers.map(
                 submit(requests, commit, call),
                 stored -> {
-                    pending.stream()
-                            .map(Pending::topic)
-                            .distinct()
-                            .forEach(call.history().offsets()::note);
+                    topics.forEach(call.history().offsets()::committed);
                     // The coordinator may already know that a topic was deleted.
                     pending.forEach(one -> Optional.ofNullable(stored.failures().get(one.partition()))
                             .ifPresent(failure -> one.refusal().accept(KafkaErrors.of(failure.code()))));

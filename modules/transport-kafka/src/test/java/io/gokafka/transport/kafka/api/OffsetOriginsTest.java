@@ -35,26 +35,10 @@ final class OffsetOriginsTest {
     }
 
     @Test
-    void aClientKnowsOnlyTheOffsetsThatItWasTold() {
-        origins.note(RESTORED);
-        assertFalse(origins.knowsOffset(RESTORED, 0));
+    void aConsumerThatOnlyCommitsIsStaleToo() {
+        assertFalse(origins.mayBeStale(RESTORED, false));
+        origins.committed(REPLACED);
 
-        origins.told(RESTORED, 0);
-        assertTrue(origins.knowsOffset(RESTORED, 0));
-        assertFalse(origins.knowsOffset(RESTORED, 1));
-        assertFalse(origins.knowsOffset(REPLACED, 0));
-    }
-
-    @Test
-    void aClientOfTheReplacedTopicIsTakenForAToolOnlyIfItListsAllOffsets() {
-        origins.note(REPLACED);
-        for (int poll = 0; poll < 2; poll++) {
-            origins.note(RESTORED);
-            origins.told(RESTORED, 0);
-            assertFalse(origins.knowsOffset(RESTORED, 0));
-        }
-
-        origins.listed(RESTORED);
-        assertTrue(origins.knowsOffset(RESTORED, 0));
+        assertTrue(origins.mayBeStale(RESTORED, false));
     }
 }

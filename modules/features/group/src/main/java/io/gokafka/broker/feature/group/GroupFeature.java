@@ -98,7 +98,10 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         GroupServices services = new GroupServices(
                 own,
                 group -> kernel.metadata().latest().image().groupConfigs().getOrDefault(group, Map.of()),
-                new ImageTopics(kernel.metadata()::latest, (image, id) -> Restores.isOverClients(image, List.of(id))),
+                new ImageTopics(
+                        kernel.metadata()::latest,
+                        (image, id) -> Restores.isOverClients(image, List.of(id)),
+                        (image, id) -> Restores.areBeingRestored(image, List.of(id))),
                 clock,
                 () -> kernel.metadata().image().level(),
                 context.find(TransactionCheck.class).orElse(TransactionCheck.NONE),

@@ -229,9 +229,16 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
             StoredOffset stored = group.offsets().get(partition);
             if (stored != null && !topics.isGone(stored)) {
                 found.put(partition, stored.offset());
+            } else if (request.stable() && awaitsImport(group, partition)) {
+                unstable.add(partition);
             }
         }
         return new FetchOffsets.Result(found, unstable);
+    }
+
+    /** Told that there is no offset, a starting consumer would skip the restored records. Members need not wait, because the restore resets them. */
+    private boolean awaitsImport(Group group, TopicPartition partition) {
+        return topics.isFilledByRestore(partition.topic()) && !checks.hasMembers(group);
     }
 
     private boolean isAboutToChange(Group group, TopicPartition partition) {

@@ -9,6 +9,7 @@ import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,14 @@ import java.util.function.Supplier;
 /**
  * Keeps workers out of a share group while its ordering mode changes. From feature level 19 on, the fence is replicated, so it survives a
  * coordinator failover. The new coordinator cannot know when the old one finishes, so it lifts the fence after {@link #INHERITED_FOR}, or as soon as
- * the change is repeated.
+ * a change has run through it. That happens after a graceful handover, because the broker that took the request retries it.
  *
  * <p>Threading: thread-safe; nothing blocks.
  */
 final class OrderingFence {
     static final Duration INHERITED_FOR = Duration.ofSeconds(30);
+
+    private static final System.Logger LOG = System.getLogger(OrderingFence.class.getName());
 
     private final GroupWriter writer;
     private final CoordinatorClock clock;
@@ -104,8 +107,16 @@ final class OrderingFence {
     }
 
     private boolean isOverdue(String name) {
-        return !running.containsKey(name)
-                && clock.isPast(deadlines.computeIfAbsent(name, _ -> clock.deadline(INHERITED_FOR)));
+        return !running.containsKey(name) && clock.isPast(deadlines.computeIfAbsent(name, this::inherit));
+    }
+
+    private long inherit(String name) {
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Share group {0} admits no workers for up to {1} s, because a change of its ordering was interrupted",
+                Printable.text(name),
+                INHERITED_FOR.toSeconds());
+        return clock.deadline(INHERITED_FOR);
     }
 
     private CompletableFuture<Boolean> lift(String name, boolean atOnce) {

@@ -31,8 +31,15 @@ final class ReadWatches {
     /** The default client IDs of Java's consumer and of Flink's, whose start offsets may come from an admin client. Group 1 is the group's name. */
     private static final Pattern NAMED_AFTER_GROUP = Pattern.compile("(?:consumer-)?(.+)-\\d+");
 
+    /** Client IDs that unrelated applications share, so that their addresses have to match too. */
+    private static final Pattern LIBRARY_DEFAULT =
+            Pattern.compile("|gokafka|rdkafka|sarama|kgo|kafkajs|(?:kafka-python|aiokafka)-.*");
+
     /** One restored offset of a group, and who has fetched it. */
     record Watch(String group, Position position, RestoreMark.Reader fetcher) {}
+
+    /** A fulfilled watch, and the client that may now commit. */
+    record Match(Watch watch, RestoreMark.Reader reader) {}
 
     private record Start(String topic, int partition, long offset) {
         static Start of(Watch watch) {
@@ -61,18 +68,26 @@ final class ReadWatches {
         }
     }
 
-    /** The watches that this fetch fulfills: it reads at exactly their offset, and its client has fetched that offset or is named after the group. */
-    List<Watch> matching(Fetch fetch, RequestContext client) {
+    /** The watches that this fetch fulfills, by reading at exactly their offset as a consumer of their group. */
+    List<Match> matching(Fetch fetch, RequestContext client) {
         List<Watch> candidates = isEmpty ? List.of() : at(fetch);
         if (candidates.isEmpty()) {
-            return candidates;
+            return List.of();
         }
         RestoreMark.Reader reader = RestoreMark.Reader.of(client);
+        boolean hasOwnId = !LIBRARY_DEFAULT.matcher(client.clientId()).matches();
         Matcher name = NAMED_AFTER_GROUP.matcher(client.clientId());
         String group = name.matches() ? name.group(1) : null;
-        return candidates.stream()
-                .filter(watch -> watch.fetcher().equals(reader) || watch.group().equals(group))
-                .toList();
+        List<Match> matches = new ArrayList<>();
+        for (Watch watch : candidates) {
+            // Behind a proxy or NAT, each broker sees another address, and the coordinator's is the one that counts.
+            if (watch.fetcher().equals(reader) || (hasOwnId && watch.fetcher().clientId() == reader.clientId())) {
+                matches.add(new Match(watch, watch.fetcher()));
+            } else if (watch.group().equals(group)) {
+                matches.add(new Match(watch, reader));
+            }
+        }
+        return matches;
     }
 
     private synchronized List<Watch> at(Fetch fetch) {

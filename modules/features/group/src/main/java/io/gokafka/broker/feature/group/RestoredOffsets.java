@@ -105,7 +105,8 @@ final class RestoredOffsets {
         Set<TopicPartition> repeated = new HashSet<>();
         request.offsets()
                 .forEach((partition, offset) -> marked(group, partition)
-                        .filter(marked -> !hasRead(marked.mark(), request, caller))
+                        .filter(marked ->
+                                !hasRead(marked.mark(), request, caller) && !isRewind(marked, request, offset))
                         .ifPresent(marked -> {
                             if (!marked.equalsCommit(offset)) {
                                 throw reject(group, marked.position(), caller, now);
@@ -125,6 +126,17 @@ final class RestoredOffsets {
         return request.member().isEmpty()
                 && mark.admits(
                         RestoreMark.Reader.of(caller), request.transaction().isPresent());
+    }
+
+    /**
+     * Reset tools, such as that of Kafka Streams, commit as consumers do, but without a leader epoch. Moving back skips nothing, so it is safe to
+     * take such a commit for a reset.
+     */
+    private static boolean isRewind(Marked marked, CommitOffsets request, CommittedOffset offset) {
+        return request.member().isEmpty()
+                && request.transaction().isEmpty()
+                && offset.term() < 0
+                && offset.offset() < marked.position().offset();
     }
 
     /** Kafka's commit responses have no room for a message, so the log has it too. */

@@ -6,7 +6,7 @@ import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
-import io.gokafka.broker.feature.group.ReadWatches.Watch;
+import io.gokafka.broker.feature.group.ReadWatches.Match;
 import io.gokafka.broker.feature.group.RestoredPositions.Position;
 import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -115,16 +115,20 @@ final class RestoredReads {
 
     /** An interrupted fetch keeps its watches, so that the next one repeats the report. */
     private void beforeFetch(Fetch fetch, RequestContext client) throws InterruptedException {
-        List<Watch> fulfilled = watches.matching(fetch, client);
-        if (fulfilled.isEmpty()) {
+        List<Match> matches = watches.matching(fetch, client);
+        if (matches.isEmpty()) {
             return;
         }
-        Map<String, Set<Position>> byGroup = fulfilled.stream()
-                .collect(Collectors.groupingBy(Watch::group, Collectors.mapping(Watch::position, Collectors.toSet())));
-        for (var each : byGroup.entrySet()) {
-            report(new RestoredPositions(each.getKey(), RestoreMark.Reader.of(client), List.copyOf(each.getValue())));
-        }
-        fulfilled.forEach(watches::remove);
+        record Key(String group, RestoreMark.Reader reader) {}
+        Map<Key, Set<Position>> reports = matches.stream()
+                .collect(Collectors.groupingBy(
+                        match -> new Key(match.watch().group(), match.reader()),
+                        Collectors.mapping(match -> match.watch().position(), Collectors.toSet())));
+        ClusterCaller.forEach(
+                reports.entrySet(),
+                each -> report(new RestoredPositions(
+                        each.getKey().group(), each.getKey().reader(), List.copyOf(each.getValue()))));
+        matches.forEach(match -> watches.remove(match.watch()));
     }
 
     private void report(RestoredPositions read) throws InterruptedException {

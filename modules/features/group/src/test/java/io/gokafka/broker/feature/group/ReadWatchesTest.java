@@ -47,11 +47,24 @@ final class ReadWatchesTest {
     }
 
     @Test
+    void aClientWithItsOwnIdIsReportedWithTheAddressThatTheCoordinatorSees() {
+        RestoreMark.Reader atCoordinator = RestoreMark.Reader.of(new RequestContext("invoicing", "10.0.0.1:40000"));
+        watch(atCoordinator, 3);
+
+        List<ReadWatches.Match> matches =
+                watches.matching(fetch(0, 3), new RequestContext("invoicing", "10.0.0.2:40000"));
+
+        assertEquals(
+                List.of(atCoordinator),
+                matches.stream().map(ReadWatches.Match::reader).toList());
+    }
+
+    @Test
     void aWatchStaysUntilItIsRemoved() {
         watch(3);
         assertTrue(isWatched(3));
 
-        watches.matching(fetch(0, 3), FETCHER).forEach(watches::remove);
+        watches.matching(fetch(0, 3), FETCHER).forEach(match -> watches.remove(match.watch()));
 
         assertFalse(isWatched(3));
     }
@@ -80,9 +93,13 @@ final class ReadWatchesTest {
     }
 
     private void watch(long offset) {
+        watch(RestoreMark.Reader.of(FETCHER), offset);
+    }
+
+    private void watch(RestoreMark.Reader fetcher, long offset) {
         watches.add(new RestoredPositions(
                 "billing",
-                RestoreMark.Reader.of(FETCHER),
+                fetcher,
                 List.of(new RestoredPositions.Position(new TopicPartition("orders", 0), new UUID(0, 1), offset))));
     }
 

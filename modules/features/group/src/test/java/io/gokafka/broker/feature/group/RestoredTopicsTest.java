@@ -158,6 +158,28 @@ final class RestoredTopicsTest {
     }
 
     @Test
+    void aToolMayMoveTheOffsetBackButAnOldPositionMayNot() {
+        leaveAfterTheRestore();
+        assertRejected(commitAs("billing", Optional.empty(), ZERO, new CommittedOffset(1, "", 0, 7)));
+        assertRejected(
+                commitAs("billing", Optional.of(new CommitOffsets.Member("a", -1)), ZERO, CommittedOffset.of(1)));
+
+        result(commitAs("streams-reset", Optional.empty(), ZERO, CommittedOffset.of(1)));
+
+        assertEquals(1, committed());
+    }
+
+    @Test
+    void aConsumerThatStartsDuringARestoreWaitsForItsOffset() {
+        FetchOffsets starting = new FetchOffsets("other", Optional.of(List.of(ZERO)), Optional.empty(), true);
+        assertEquals(Set.of(ZERO), result(world.fetch(starting)).unstable());
+
+        endRestore();
+
+        assertEquals(Set.of(), result(world.fetch(starting)).unstable());
+    }
+
+    @Test
     void aLateReportDoesNotCountForTheNextRestore() {
         leaveAfterTheRestore();
         List<RestoredPositions> earlier = fetchByName("billing");

@@ -81,6 +81,11 @@ public final class Topics {
         return Optional.ofNullable(group.header().topics().get(name)).filter(view::isGone);
     }
 
+    /** Whether a restore is filling the topic, and may yet import offsets for it. */
+    public boolean isFilledByRestore(String name) {
+        return view.isFilledByRestore(name);
+    }
+
     /** Whether a consumer group gets the topic only after the topic's restore. The group's members cannot have a position in that topic yet. */
     public boolean awaitsRestore(Group group, String name) {
         return !group.members().isEmpty()
