@@ -13,6 +13,7 @@ import java.util.UUID;
  */
 public final class OffsetOrigins {
     private static final int MAX_TOPICS = 100;
+    private static final UUID UNKNOWN_TOPIC = new UUID(0, 0);
 
     private record Origin(UUID id, boolean hasChanged) {}
 
@@ -36,6 +37,11 @@ public final class OffsetOrigins {
     /** Records an accepted commit, also from a client that never fetches its offsets because it seeks on its own. */
     public synchronized void committed(TopicDirectory.Topic topic) {
         put(topic.name(), new Origin(topic.id(), false));
+    }
+
+    /** Records a rejected commit. The position stays suspect until this connection fetches offsets, whatever other clients do meanwhile. */
+    public synchronized void rejected(TopicDirectory.Topic topic) {
+        put(topic.name(), new Origin(UNKNOWN_TOPIC, false));
     }
 
     /**

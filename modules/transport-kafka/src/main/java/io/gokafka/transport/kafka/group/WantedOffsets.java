@@ -120,6 +120,9 @@ final class WantedOffsets {
                     return response;
                 },
                 failure -> {
+                    if (commit.fromConsumer() && failure.code() == ErrorCode.UNKNOWN_MEMBER) {
+                        topics.forEach(call.history().offsets()::rejected);
+                    }
                     pending.forEach(one -> one.refusal().accept(error.apply(failure.code())));
                     return response;
                 });

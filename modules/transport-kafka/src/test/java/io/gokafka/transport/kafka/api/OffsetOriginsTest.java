@@ -35,6 +35,15 @@ final class OffsetOriginsTest {
     }
 
     @Test
+    void aRejectedConsumerIsStaleUntilItFetchesItsOffsets() {
+        origins.rejected(RESTORED);
+        assertTrue(origins.mayBeStale(RESTORED, false));
+
+        origins.note(RESTORED);
+        assertFalse(origins.mayBeStale(RESTORED, false));
+    }
+
+    @Test
     void aConsumerThatOnlyCommitsIsStaleToo() {
         assertFalse(origins.mayBeStale(RESTORED, false));
         origins.committed(REPLACED);

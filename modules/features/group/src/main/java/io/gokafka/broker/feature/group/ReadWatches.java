@@ -33,7 +33,7 @@ final class ReadWatches {
 
     /** Client IDs that unrelated applications share, so that their addresses have to match too. */
     private static final Pattern LIBRARY_DEFAULT =
-            Pattern.compile("|gokafka|rdkafka|sarama|kgo|kafkajs|(?:kafka-python|aiokafka)-.*");
+            Pattern.compile("|gokafka-cli|rdkafka|sarama|kgo|kafkajs|(?:kafka-python|aiokafka)-.*");
 
     /** One restored offset of a group, and who has fetched it. */
     record Watch(String group, Position position, RestoreMark.Reader fetcher) {}
