@@ -198,7 +198,7 @@ final class OldPositionsIT {
                 Consumer restarted = client.consumer(config)) {
             RequestException rejected =
                     assertThrows(RequestException.class, () -> stale.commit(Map.of(partition, OLD)));
-            assertTrue(rejected.getMessage().contains("restart the consumer"), rejected.getMessage());
+            assertTrue(rejected.failure().message().contains("restart the consumer"), rejected.getMessage());
 
             restarted.assign(List.of(partition));
             Await.until(

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param offsets the offsets; those of other partitions stay
  * @param transaction the transaction with which they take effect; empty: they do at once
  * @param fromConsumer whether the offsets are a consumer's positions rather than an operator's reset. Such a commit fails with {@code
- *     UNKNOWN_MEMBER} if it would move a restored offset at which the consumer has not started reading. Implied by a member or a transaction
+ *     UNKNOWN_MEMBER} if it would advance a restored offset at which the consumer has not started reading. Implied by a member or a transaction
  */
 public record CommitOffsets(
         String group,
