@@ -200,6 +200,7 @@ public record ClusterCaller(Kernel kernel) {
             @Override
             public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext client) {
                 try {
+                    checkAclsAreCurrent(request);
                     return CompletableFuture.completedFuture(retry(
                             LEADER_WAIT, LEADER_WAIT.dividedBy(20), NOT_DONE, _ -> {
                                 BrokerId target = destination(request, local, client);
@@ -221,6 +222,21 @@ public record ClusterCaller(Kernel kernel) {
                 return local.isOpen();
             }
         };
+    }
+
+    /** The broker that gets a forwarded request trusts this one's check. Requests that only describe brokers still pass, for diagnosis. */
+    private void checkAclsAreCurrent(Request<?> request) {
+        boolean concernsData = switch (request.destination()) {
+            case Destination.AnyBroker _, Destination.ChosenBroker _, Destination.NamedBroker _ -> false;
+            case Destination.PartitionLeader _, Destination.GroupCoordinator _, Destination.TransactionCoordinator _ ->
+                true;
+        };
+        if (concernsData && !kernel.metadata().replica().takesPart()) {
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE,
+                    "broker " + kernel.self()
+                            + " cannot check permissions or find leaders because its metadata replica has stopped; use another broker");
+        }
     }
 
     /** If a partition has no leader, the request goes to this broker, which returns the appropriate error. */

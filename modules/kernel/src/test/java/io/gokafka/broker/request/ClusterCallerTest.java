@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
 import io.gokafka.broker.fake.BrokerWorld;
 import io.gokafka.tck.consensus.Await;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,6 +33,23 @@ final class ClusterCallerTest {
 
             assertEquals(ErrorCode.TIMEOUT, late.code());
             Await.until("the handler is cancelled", never::isCancelled);
+        }
+    }
+
+    @Test
+    void aBrokerWhoseMetadataHasStoppedPassesOnNoRequestsForData() throws Exception {
+        try (BrokerWorld world = new BrokerWorld()) {
+            world.createTopic("t", 1);
+            Requests cluster = world.kernel.caller().wholeCluster(world.router);
+            ListOffsets end = new ListOffsets("t", 0, new ListOffsets.Query.Latest(), -1);
+            var _ = cluster.submit(end, RequestContext.LOCAL).get();
+
+            world.metadata.replica().fail(new IOException("No space left on device"));
+
+            RequestException rejected = (RequestException) Await.failure(cluster.submit(end, RequestContext.LOCAL));
+            assertEquals(ErrorCode.UNAVAILABLE, rejected.code());
+            var _ = cluster.submit(new Metadata(List.of(), false, false), RequestContext.LOCAL)
+                    .get();
         }
     }
 
