@@ -66,7 +66,15 @@ final class Committer {
             try {
                 commit(number, offsets, deadline);
             } catch (RequestException | OperationTimeoutException e) {
-                LOG.log(System.Logger.Level.DEBUG, "Offset commit failed for group {0}: {1}", group, e.getMessage());
+                // A member rejoins by itself, but a rejected consumer with its own assignment needs an operator.
+                boolean isLasting = e instanceof RequestException rejected
+                        && rejected.code() == ErrorCode.UNKNOWN_MEMBER
+                        && identity.current().isEmpty();
+                LOG.log(
+                        isLasting ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                        "Offset commit failed for group {0}: {1}",
+                        group,
+                        e.getMessage());
             } finally {
                 inBackground.set(false);
             }

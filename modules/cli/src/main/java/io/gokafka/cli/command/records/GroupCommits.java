@@ -27,6 +27,7 @@ final class GroupCommits implements RebalanceListener {
     private final Map<TopicPartition, Long> next = new HashMap<>();
     private final Set<TopicPartition> started = new HashSet<>();
     private long last = System.nanoTime();
+    private boolean isMember;
 
     GroupCommits(Consumer consumer, boolean enabled, Runnable flush) {
         this.consumer = consumer;
@@ -55,6 +56,7 @@ final class GroupCommits implements RebalanceListener {
 
     @Override
     public void onAssigned(Collection<TopicPartition> partitions) {
+        isMember = true;
         started.removeAll(partitions);
     }
 
@@ -80,9 +82,10 @@ final class GroupCommits implements RebalanceListener {
         try {
             consumer.commit(Map.copyOf(next));
         } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNKNOWN_MEMBER
-                    && e.code() != ErrorCode.FENCED_MEMBER_EPOCH
-                    && e.code() != ErrorCode.STALE_MEMBER_EPOCH) {
+            boolean isFenced = e.code() == ErrorCode.UNKNOWN_MEMBER
+                    || e.code() == ErrorCode.FENCED_MEMBER_EPOCH
+                    || e.code() == ErrorCode.STALE_MEMBER_EPOCH;
+            if (!isMember || !isFenced) {
                 throw e;
             }
             // The partitions have gone to another member, which reads those records again.

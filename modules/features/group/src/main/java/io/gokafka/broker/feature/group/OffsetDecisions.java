@@ -13,6 +13,7 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.feature.contract.GroupOffsets;
+import io.gokafka.broker.feature.group.RestoredOffsets.Verdict;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.ChangeSize;
@@ -21,6 +22,7 @@ import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.state.PendingOffset;
+import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.topics.Topics;
 import java.nio.charset.StandardCharsets;
@@ -140,15 +142,17 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
             RequestContext caller,
             long now,
             BiFunction<TopicPartition, StoredOffset, GroupRecord> record) {
-        Set<TopicPartition> unchanged = restored.checkCommit(group, request, caller, now);
+        Map<TopicPartition, Verdict> verdicts = restored.checkCommit(group, request, caller, now);
         checkRoom(group, request.offsets().keySet());
         List<GroupRecord> changes = new ArrayList<>();
         Map<TopicPartition, Failure> failures = new HashMap<>();
         request.offsets().forEach((partition, offset) -> {
             try {
                 StoredOffset stored = stored(group, partition, offset, now);
-                if (!unchanged.contains(partition) && !isOfReplacedTopic(group, partition)) {
-                    changes.add(record.apply(partition, stored));
+                Verdict verdict = verdicts.getOrDefault(partition, Verdict.STORE);
+                if (verdict != Verdict.IGNORE && !isOfReplacedTopic(group, partition)) {
+                    changes.add(record.apply(
+                            partition, verdict == Verdict.REWIND ? stored.with(RestoreMark.UNREAD) : stored));
                 }
             } catch (RequestException e) {
                 failures.put(partition, e.failure());

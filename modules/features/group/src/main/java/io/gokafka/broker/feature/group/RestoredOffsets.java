@@ -18,10 +18,10 @@ import io.gokafka.broker.feature.group.topics.Topics;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -91,29 +91,40 @@ final class RestoredOffsets {
         return new Outcome<>(changes, changes.isEmpty());
     }
 
+    /** What to do with one offset of a commit. */
+    enum Verdict {
+        /** Store it, which ends any protection. */
+        STORE,
+
+        /** Store it and keep protecting it. A tool has moved it back, but an old position looks the same, and its next commit may skip records. */
+        REWIND,
+
+        /** Acknowledge it only. It repeats the restored offset, as a consumer does before its first fetch. */
+        IGNORE
+    }
+
     /**
      * Throws {@code UNKNOWN_MEMBER} if the commit may carry a position from before the restore. A member that has left is rejected until somebody
      * else has committed.
      *
-     * @return the partitions where the commit only repeats the restored offset, as a consumer does before its first fetch. These are acknowledged
-     *     but not stored, so they keep their marks
+     * @return the verdicts other than {@link Verdict#STORE}
      */
-    Set<TopicPartition> checkCommit(Group group, CommitOffsets request, RequestContext caller, long now) {
+    Map<TopicPartition, Verdict> checkCommit(Group group, CommitOffsets request, RequestContext caller, long now) {
         if (!needsProof(request)) {
-            return Set.of();
+            return Map.of();
         }
-        Set<TopicPartition> repeated = new HashSet<>();
+        Map<TopicPartition, Verdict> verdicts = new HashMap<>();
         request.offsets()
                 .forEach((partition, offset) -> marked(group, partition)
-                        .filter(marked ->
-                                !hasRead(marked.mark(), request, caller) && !isRewind(marked, request, offset))
+                        .filter(marked -> !hasRead(marked.mark(), request, caller))
                         .ifPresent(marked -> {
-                            if (!marked.equalsCommit(offset)) {
+                            boolean isRewind = isRewind(marked, request, offset);
+                            if (!isRewind && !marked.equalsCommit(offset)) {
                                 throw reject(group, marked.position(), caller, now);
                             }
-                            repeated.add(partition);
+                            verdicts.put(partition, isRewind ? Verdict.REWIND : Verdict.IGNORE);
                         }));
-        return repeated;
+        return verdicts;
     }
 
     private static boolean needsProof(CommitOffsets request) {
@@ -128,10 +139,7 @@ final class RestoredOffsets {
                         RestoreMark.Reader.of(caller), request.transaction().isPresent());
     }
 
-    /**
-     * Reset tools, such as that of Kafka Streams, commit as consumers do, but without a leader epoch. Moving back skips nothing, so it is safe to
-     * take such a commit for a reset.
-     */
+    /** Reset tools, such as that of Kafka Streams, commit as consumers do, but without a leader epoch. */
     private static boolean isRewind(Marked marked, CommitOffsets request, CommittedOffset offset) {
         return request.member().isEmpty()
                 && request.transaction().isEmpty()
@@ -141,7 +149,7 @@ final class RestoredOffsets {
 
     /** Kafka's commit responses have no room for a message, so the log has it too. */
     private RequestException reject(Group group, Position restored, RequestContext caller, long now) {
-        String message = ("the offset for %s was restored to %d, and this client has not started reading there;"
+        String message = ("the offset for %s is %d after a restore, and this client has not started reading there;"
                         + " restart the consumer, or set the offset with 'gokafka groups reset %s'")
                 .formatted(restored.partition(), restored.offset(), group.name());
         long due = nextLog.get();

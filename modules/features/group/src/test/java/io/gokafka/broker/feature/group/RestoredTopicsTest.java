@@ -167,6 +167,9 @@ final class RestoredTopicsTest {
         result(commitAs("streams-reset", Optional.empty(), ZERO, CommittedOffset.of(1)));
 
         assertEquals(1, committed());
+        assertRejected(commitAs("streams-reset", Optional.empty()));
+        startReading("billing");
+        result(commitAs("billing", Optional.empty()));
     }
 
     @Test

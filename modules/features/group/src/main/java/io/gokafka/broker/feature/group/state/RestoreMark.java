@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Marks an offset that a restore has stored, until a client's commit replaces it.
+ * Marks an offset that a restore has stored, until a reset or a consumer that has started there replaces it.
  *
  * @param readers the latest of the group's consumers that have started reading records at the offset, oldest first
  */
