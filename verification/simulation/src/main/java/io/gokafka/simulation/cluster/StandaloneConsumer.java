@@ -22,6 +22,7 @@ final class StandaloneConsumer {
     private static final long LATER = 1;
 
     private final Operator calls;
+    private boolean hasCommitted;
 
     StandaloneConsumer(Operator calls) {
         this.calls = calls;
@@ -31,9 +32,14 @@ final class StandaloneConsumer {
     void commitFirstOffset() throws InterruptedException {
         var _ = calls.answer(new FindCoordinator(GROUP)); // creates the topic of the groups
         var _ = calls.answer(commit(BACKED_UP));
+        hasCommitted = true;
     }
 
+    /** Does nothing in a run that has no such consumer. */
     void checkRestored() throws InterruptedException {
+        if (!hasCommitted) {
+            return;
+        }
         expect(BACKED_UP);
         BrokersRun.await(this::commitWithoutReading);
         expect(BACKED_UP);

@@ -119,7 +119,7 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         RecoveredOffsets recovered =
                 new RecoveredOffsets(kernel.self(), kernel.metadata()::image, kernel.partitionLeaders());
         RestoredReads restored = new RestoredReads(kernel.caller(), coordinators, new ReadWatches(System::nanoTime));
-        restored.addTo(context.requests());
+        restored.addTo(context.requests(), kernel.fetchObservers());
         new GroupHandlers(kernel, coordinators, kernel.topicCreation(), shares, recovered, restored)
                 .addTo(context.requests());
         context.addJob(Worker.of(

@@ -12,6 +12,7 @@ import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.peer.PeerRequest;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.request.FetchObservers;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
@@ -66,7 +67,7 @@ final class RestoredReads {
         this.watches = watches;
     }
 
-    void addTo(RequestRouter router) {
+    void addTo(RequestRouter router, FetchObservers fetches) {
         router.addBlocking(WATCH, (fetched, _) -> {
             watches.add(fetched);
             return true;
@@ -75,7 +76,7 @@ final class RestoredReads {
                 REPORT,
                 (read, _) ->
                         cluster.committed(coordinators.require(read.group()).addReader(read)));
-        cluster.kernel().fetchObservers().add(this::beforeFetch);
+        fetches.add(this::beforeFetch);
     }
 
     /** Does not block. Completes once the replicas are watching, or have failed to respond. */
