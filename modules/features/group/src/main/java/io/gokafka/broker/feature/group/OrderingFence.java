@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -69,8 +70,9 @@ final class OrderingFence {
                 })
                 .thenCompose(_ -> change.get())
                 .thenCompose(done -> confirm(name, checkNoWorkers, holdsUntil).thenApply(_ -> done));
+        // A fence that cannot be lifted here expires instead.
         return changed.handle((_, _) -> running.computeIfPresent(name, (_, count) -> count == 1 ? null : count - 1))
-                .thenCompose(_ -> lift(name, true).exceptionally(_ -> false)) // otherwise the fence expires
+                .thenCompose(_ -> liftIf(name, () -> !running.containsKey(name)).exceptionally(_ -> false))
                 .thenCompose(_ -> changed);
     }
 
@@ -91,15 +93,15 @@ final class OrderingFence {
                 });
     }
 
-    /** Lifts the inherited fences whose time is up. */
-    CompletableFuture<Void> expire() {
-        return writer.operations()
-                .readUnconfirmed(state -> {
-                    deadlines.keySet().retainAll(state.fenced());
-                    return state.fenced().stream().filter(this::isOverdue).toList();
-                })
-                .thenCompose(overdue -> CompletableFuture.allOf(
-                        overdue.stream().map(name -> lift(name, false)).toArray(CompletableFuture<?>[]::new)));
+    /** The groups whose inherited fences have expired. Call on the state's thread. */
+    List<String> overdue(GroupsState state) {
+        deadlines.keySet().retainAll(state.fenced());
+        return state.fenced().stream().filter(this::isOverdue).toList();
+    }
+
+    /** Lifts an overdue fence, unless a change has started since. */
+    CompletableFuture<Boolean> expire(String name) {
+        return liftIf(name, () -> isOverdue(name));
     }
 
     void onLeadership() {
@@ -119,10 +121,10 @@ final class OrderingFence {
         return clock.deadline(INHERITED_FOR);
     }
 
-    private CompletableFuture<Boolean> lift(String name, boolean atOnce) {
+    private CompletableFuture<Boolean> liftIf(String name, BooleanSupplier condition) {
         return decide(
                 name,
-                state -> state.fenced().contains(name) && (atOnce ? !running.containsKey(name) : isOverdue(name))
+                state -> state.fenced().contains(name) && condition.getAsBoolean()
                         ? List.of(new GroupRecord.Fence(name, false))
                         : List.of());
     }

@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Drives the share groups of one partition: brings requests to {@link ShareDecisions}, and removes silent members. The deadlines of members are
@@ -271,11 +272,13 @@ final class ShareMembership {
 
     private CompletableFuture<Void> expireAll() {
         expiryDue = clock.deadline(EXPIRY_INTERVAL);
+        record Overdue(List<MemberKey> members, List<String> fences) {}
         return writer.operations()
-                .readUnconfirmed(this::overdue)
-                .thenCompose(overdue -> CompletableFuture.allOf(
-                        overdue.stream().map(this::expire).toArray(CompletableFuture<?>[]::new)))
-                .thenCompose(_ -> fence.expire());
+                .readUnconfirmed(state -> new Overdue(overdue(state), fence.overdue(state)))
+                .thenCompose(overdue -> CompletableFuture.allOf(Stream.concat(
+                                overdue.members().stream().map(this::expire),
+                                overdue.fences().stream().map(fence::expire))
+                        .toArray(CompletableFuture<?>[]::new)));
     }
 
     /** Also starts the sessions of new members, and forgets former members. */
