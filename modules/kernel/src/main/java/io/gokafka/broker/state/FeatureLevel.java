@@ -92,7 +92,10 @@ public enum FeatureLevel {
      * Restored offsets are marked, so that a stale consumer position cannot overwrite them. A change of a queue's ordering keeps workers out
      * across a coordinator failover.
      */
-    RESTORED_OFFSETS(19, Map.of());
+    RESTORED_OFFSETS(19, Map.of()),
+
+    /** The cluster remembers what was deleted, so that neither a restore nor a reused name brings it back. */
+    REMOVALS(20, Map.of());
 
     /** The highest level that this version supports. */
     public static final FeatureLevel NEWEST = values()[values().length - 1];
