@@ -32,9 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Released Java signatures, gRPC fields, commands, flags and settings are still there. {@code ReleasedRoutesIT} has the HTTP routes. */
 @Execution(ExecutionMode.CONCURRENT)
 class ReleasedIT {
-    private static final Path LISTS = Path.of("src/test/resources/released");
-
-    /** Adds what this build offers to the lists. */
+    /** Replaces the lists with what this build offers. */
     private static final boolean RELEASES = Boolean.getBoolean("gokafka.release");
 
     private static final Pattern COMPLETED_FLAG = Pattern.compile("__gokafka_in ([a-z -]+)' -l (\\S+)");
@@ -115,14 +113,14 @@ class ReleasedIT {
         SortedSet<String> released = list(file);
         List<String> gone =
                 released.stream().filter(line -> !offered.contains(line)).toList();
-        assertEquals(List.of(), gone, "these were released, and programs may use them; add beside them instead");
+        assertEquals(List.of(), gone, ReleasedList.REMEDY);
         if (RELEASES) {
-            Files.write(LISTS.resolve(file), offered);
+            Files.write(ReleasedList.path(file), offered);
         }
         assertFalse(list(file).isEmpty(), file + " is empty");
     }
 
     private static SortedSet<String> list(String file) throws IOException {
-        return new TreeSet<>(Files.readAllLines(LISTS.resolve(file)));
+        return new TreeSet<>(ReleasedList.read(file));
     }
 }

@@ -18,9 +18,10 @@ enum Release {
     FORMAT_3("e7fc85e5", 11),
     FORMAT_4("980629bd", 15),
     FORMAT_5("dc457a60", 17),
-    FORMAT_6("cba1223b", 18);
+    FORMAT_6("cba1223b", 18),
+    FORMAT_7("2cb38e29", 19);
 
-    static final Release LATEST = FORMAT_6;
+    static final Release LATEST = FORMAT_7;
 
     private final String commit;
 
@@ -35,6 +36,11 @@ enum Release {
     /** The storage of a cluster that this version has founded without a setting. */
     String defaultStorage() {
         return compareTo(FORMAT_5) >= 0 ? "rocksdb" : "file";
+    }
+
+    /** The consensus plugin of a cluster that this version has founded without a setting. */
+    String defaultConsensus() {
+        return compareTo(FORMAT_7) >= 0 ? "jgroups-raft" : "jgroups";
     }
 
     /** Whether a cluster of this version can have links and restores with a consensus plugin. */

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>Format 4, feature level 15: also settings of brokers, a schema with metadata, a backup, and a tiered topic.
  *   <li>Format 5, feature level 17: also the identity of the object store, a schedule topic, and a protected topic.
  *   <li>Format 6, feature level 18: also a prefix with limits, a group's ACL, an ordered queue, and a link on JGroups-raft.
+ *   <li>Format 7, feature level 19: also a restored offset.
  * </ul>
  */
 @Tag("ci")
@@ -69,7 +70,7 @@ class ReleasedDataIT {
 
     /** The latest format with each plugin. */
     @ParameterizedTest
-    @CsvSource({"FORMAT_6, rocksdb, jgroups", "FORMAT_6, file, jgroups-raft"})
+    @CsvSource({"FORMAT_7, rocksdb, jgroups-raft", "FORMAT_7, file, jgroups"})
     void allStateIsThereAndWorkGoesOn(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);
     }
@@ -90,7 +91,9 @@ class ReleasedDataIT {
         "FORMAT_5, file, jgroups",
         "FORMAT_5, rocksdb, jgroups",
         "FORMAT_5, file, jgroups-raft",
-        "FORMAT_6, file, jgroups"
+        "FORMAT_6, file, jgroups",
+        "FORMAT_6, rocksdb, jgroups",
+        "FORMAT_6, file, jgroups-raft"
     })
     void theSameWithTheOtherDirectories(Release release, String storage, String consensus) throws Exception {
         openAndResume(release, storage, consensus);

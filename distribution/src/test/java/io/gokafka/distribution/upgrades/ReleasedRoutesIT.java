@@ -7,11 +7,11 @@ import io.gokafka.distribution.fixture.Kafka;
 import io.gokafka.distribution.fixture.KafkaCluster;
 import io.gokafka.distribution.fixture.RegistryCluster;
 import io.gokafka.distribution.fixture.Web;
+import io.gokafka.distribution.released.ReleasedList;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +36,12 @@ class ReleasedRoutesIT {
     @Test
     void routesStay() throws Exception {
         List<String> gone = new ArrayList<>();
-        for (String route : Files.readAllLines(Path.of("src/test/resources/released/routes.txt"))) {
+        for (String route : ReleasedList.read("routes.txt")) {
             if (isUnknown(route)) {
                 gone.add(route);
             }
         }
-        assertEquals(List.of(), gone, "these were released, and programs may use them; add beside them instead");
+        assertEquals(List.of(), gone, ReleasedList.REMEDY);
     }
 
     @Test
@@ -56,7 +56,7 @@ class ReleasedRoutesIT {
     void routesOfTheRegistryStay(@TempDir Path folder) throws Exception {
         List<String> neverServed = List.of("GET /nothing", "PUT /subjects");
         List<String> routes = new ArrayList<>(neverServed);
-        routes.addAll(Files.readAllLines(Path.of("src/test/resources/released/registry-routes.txt")));
+        routes.addAll(ReleasedList.read("registry-routes.txt"));
         List<String> unknown = new ArrayList<>();
         try (RegistryCluster registry = RegistryCluster.start(folder, 1);
                 HttpClient client = HttpClient.newHttpClient()) {
@@ -72,7 +72,7 @@ class ReleasedRoutesIT {
                 }
             }
         }
-        assertEquals(neverServed, unknown, "programs may use the released routes; add beside them instead");
+        assertEquals(neverServed, unknown, ReleasedList.REMEDY);
     }
 
     /** A served route answers 404 too, when the topic or group is missing. Only the words differ. */

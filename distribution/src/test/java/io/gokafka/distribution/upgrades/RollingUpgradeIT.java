@@ -43,13 +43,15 @@ class RollingUpgradeIT {
     @Test
     @Tag("ci")
     void theLatestReleaseIsUpgradedAndRolledBack() throws Exception {
-        upgradeAndRollBack(Release.LATEST, "jgroups");
+        upgradeAndRollBack(Release.LATEST, Release.LATEST.defaultConsensus());
     }
 
     @ParameterizedTest
     @Tag("long")
     @Execution(ExecutionMode.SAME_THREAD)
     @CsvSource({
+        "FORMAT_7, jgroups",
+        "FORMAT_6, jgroups",
         "FORMAT_6, jgroups-raft",
         "FORMAT_5, jgroups",
         "FORMAT_5, jgroups-raft",
@@ -100,7 +102,7 @@ class RollingUpgradeIT {
         boolean hasSharedLog = release.level >= FeatureLevel.STANDBY.number();
         List<String> settings = new ArrayList<>(SampleBackup.settings(release.level, folder));
         settings.addAll(SampleTeam.settings(release.level, folder));
-        if (!consensus.equals("jgroups")) { // the released default has to survive without a setting
+        if (!consensus.equals(release.defaultConsensus())) { // the released default has to survive without a setting
             settings.add("consensus=" + consensus);
         }
         try (TestCluster cluster = new TestCluster(folder, settings.toArray(String[]::new));

@@ -103,6 +103,9 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
             parts.add(new SampleTeam(cluster, name + "-team"));
             parts.add(new SampleOrderedQueue(cluster, name + "-ordered"));
         }
+        if (level >= SampleRestoredOffset.LEVEL) {
+            parts.add(new SampleRestoredOffset(cluster, name + "-replaced"));
+        }
         return parts;
     }
 
