@@ -1,6 +1,36 @@
 # Three gokafka brokers, for any namespace: kubectl apply -f THIS_FILE
 # Rendered from the Helm chart with its default values. See docs/operations/kubernetes.md.
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gokafka
+  labels:
+    app.kubernetes.io/name: gokafka
+    app.kubernetes.io/instance: "gokafka"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: gokafka
+      app.kubernetes.io/instance: "gokafka"
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: gokafka
+              app.kubernetes.io/instance: "gokafka"
+    # Everything except the Raft port. The brokers' own ports are listed too, because some network plugins ignore endPort.
+    - ports:
+        - {port: 1, endPort: 19091}
+        - {port: 19093, endPort: 65535}
+        - {port: 8080}
+        - {port: 8081}
+        - {port: 9092}
+        - {port: 9094}
+        - {port: 29092}
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

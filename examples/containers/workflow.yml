@@ -6,7 +6,7 @@ jobs:
     services:
       kafka:
         image: registry.example.com/gokafka:kafka
-        ports: ["9092:9092"]
+        ports: ["127.0.0.1:9092:9092"]
     steps:
       - uses: actions/checkout@v5
       - run: ./mvnw verify

@@ -128,8 +128,11 @@ checks:
 # Defaults to a rolling update. Use {type: OnDelete}, or {rollingUpdate: {partition: 2}} to update only pods 2 and up.
 updateStrategy: {}
 
-# Restricts the Raft port to the broker pods. Both lists take peers, as in the "from" field of a NetworkPolicy.
 networkPolicy:
+  # Restricts the Raft port to the broker pods, and allows all other ports. Policies add up, so Helm skips this one in a namespace
+  # that has policies of its own. Tools that only render the chart cannot see those, so set it to false there.
+  protectRaft: true
+  # Restricts the other ports too. Both lists take peers, as in the "from" field of a NetworkPolicy.
   enabled: false
   # Who can reach the client ports and the schema registry. Defaults to all pods in the namespace.
   clients: []

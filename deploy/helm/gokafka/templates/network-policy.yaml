@@ -1,4 +1,12 @@
-{{- if (.Values.networkPolicy).enabled }}
+{{- $policy := .Values.networkPolicy | default dict }}
+{{- $protectsRaft := ne (toString $policy.protectRaft) "false" }}
+{{- if and $protectsRaft (not $policy.enabled) }}
+{{- /* Policies add up, so allowing the other ports would undo the restrictions of the namespace's own policies. */}}
+{{- range (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace "").items }}
+{{- if ne (dig "metadata" "labels" "app.kubernetes.io/name" "" .) "gokafka" }}{{ $protectsRaft = false }}{{ end }}
+{{- end }}
+{{- end }}
+{{- if or $policy.enabled $protectsRaft }}
 {{- $namespace := list (dict "podSelector" dict) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -16,6 +24,7 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "gokafka.selector" . | nindent 14 }}
+    {{- if $policy.enabled }}
     {{- range $job, $port := dict "apply" 9092 "check" 8080 }}
     - from:
         - podSelector:
@@ -32,5 +41,14 @@ spec:
       ports: [{port: 8080}]
     {{- if .Values.external.enabled }}
     - ports: [{port: 9094}]
+    {{- end }}
+    {{- else }}
+    # Everything except the Raft port. The brokers' own ports are listed too, because some network plugins ignore endPort.
+    - ports:
+        - {port: 1, endPort: 19091}
+        - {port: 19093, endPort: 65535}
+        {{- range list 8080 8081 9092 9094 29092 }}
+        - {port: {{ . }}}
+        {{- end }}
     {{- end }}
 {{- end }}

@@ -27,6 +27,15 @@ class Rendering(unittest.TestCase):
         for change in "image.tag=next", "podLabels.team=shop", "podAnnotations.team=shop":
             self.assertNotEqual(default, label(change), change)
 
+    def test_only_brokers_reach_the_raft_port_by_default(self):
+        (policy,) = Release(None).all("NetworkPolicy")
+        brokers, others = policy["spec"]["ingress"]
+        self.assertEqual({"from": [{"podSelector": policy["spec"]["podSelector"]}]}, brokers)
+        self.assertNotIn("from", others)
+        opened = {port for each in others["ports"] for port in range(each["port"], each.get("endPort", each["port"]) + 1)}
+        self.assertEqual({19092}, set(range(1, 65536)) - opened)
+        self.assertEqual([], Release(None, "--set=networkPolicy.protectRaft=false").all("NetworkPolicy"))
+
     def test_the_jobs_use_only_an_account_that_exists_before_the_chart(self):
         for create, account in ("false", "own"), ("true", None):
             jobs = Release(None, f"--set=apply.file=topics:,serviceAccount.name=own,serviceAccount.create={create}").all("Job")

@@ -27,7 +27,7 @@ class Manual(EngineTest):
 
     def test_another_published_port(self):
         self.addCleanup(attempt, "docker", "rm", "--force", "--volumes", "gokafka")
-        shell(manual("docker run -p 19092").replace("docker run", f"docker run -d --name gokafka --network {NETWORK}"))
+        shell(manual("docker run -p 127.0.0.1:19092").replace("docker run", f"docker run -d --name gokafka --network {NETWORK}"))
         await_healthy("gokafka")
         self.assert_serves_host("localhost:19092", "outside")
         self.assert_serves_container("gokafka:9093", "inside")
