@@ -259,6 +259,8 @@ final class Rehearsal {
                 "--set",
                 "security=preferred",
                 "--set",
+                "console-records=everywhere",
+                "--set",
                 "kafka-listeners=sasl_ssl://" + broker.secured(),
                 "--data-dir",
                 folder.resolve(broker.name()).toString()));

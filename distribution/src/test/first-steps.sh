@@ -67,7 +67,7 @@ schedules() {
 }
 
 picture() { # PAGE TEXT FILE
-  node "$root/distribution/src/test/console-picture.js" "http://127.0.0.1:8080/#/$1" "$2" console.png
+  node "$root/distribution/src/test/console-picture.js" "http://127.0.0.1:8080/?token=$(cat data/tutorial/node1/console.token)#/$1" "$2" console.png
   pngquant --force --strip --output "$root/$3" 64 console.png
 }
 
@@ -122,6 +122,10 @@ done 3<"$root/docs/start/tutorial.md"
 port=$([ "$leader" = node2 ] && echo 8080 || echo 8081)
 (exec 4<>"/dev/tcp/127.0.0.1/$port" && printf 'GET /api/v1/groups HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n' >&4 && cat <&4) >out
 grep -q billing out || fail "the console does not show the group"
+token=$(sed -n "s|.*http://127.0.0.1:$port/?token=||p" cluster.out)
+(exec 4<>"/dev/tcp/127.0.0.1/$port" &&
+  printf 'GET /api/v1/topics/orders/records HTTP/1.0\r\nHost: 127.0.0.1\r\nGokafka-Console: %s\r\n\r\n' "$token" >&4 && cat <&4) >out
+grep -q coffee out || fail "the printed link to the console does not show the records"
 echo "first steps: the tutorial passed"
 
 # The examples know only localhost:9092, so the killed broker is started again, by the command that 'cluster' has printed.

@@ -1,5 +1,6 @@
 package io.gokafka.distribution;
 
+import io.gokafka.broker.datadir.ConsoleToken;
 import io.gokafka.kit.process.BrokerFlags;
 import io.gokafka.kit.process.BrokerProcess;
 import io.gokafka.kit.process.Image;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,16 @@ public final class BrokerNode extends BrokerProcess {
     /** The broker's data directory. */
     public Path data() {
         return directory.resolve(id);
+    }
+
+    /** The token in the link to the console; empty if the broker has none. */
+    public Optional<String> consoleToken() {
+        return new ConsoleToken(data()).read();
+    }
+
+    /** The link to the console, as the broker prints it. */
+    public String console() {
+        return "http://" + http() + "/" + new ConsoleToken(data()).query();
     }
 
     public String id() {

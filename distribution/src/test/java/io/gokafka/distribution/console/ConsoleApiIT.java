@@ -124,7 +124,7 @@ public class ConsoleApiIT {
         String topic = "/api/v1/topics/" + kafka.topic(1);
         refused(403, "Gokafka-Console", web.send("DELETE", topic, "", "Origin", "http://example.org"));
         refused(403, "cross-site requests", web.send("GET", topic, "", "Sec-Fetch-Site", "cross-site"));
-        refused(403, "console-records", web.send("GET", topic + "/records", "", "X-Forwarded-For", "10.0.0.7"));
+        refused(403, "console-records", web.send("GET", topic + "/records", "", "Gokafka-Console", "1"));
         for (String path : List.of(topic, "/metrics", "/cluster", "/")) {
             try (Socket socket = new Socket("127.0.0.1", web.node().ports()[2])) {
                 socket.getOutputStream()

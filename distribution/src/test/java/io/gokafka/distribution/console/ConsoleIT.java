@@ -71,7 +71,7 @@ class ConsoleIT {
         }
         String group = Kafka.name(MARKUP);
         TopicPartition partition = new TopicPartition(topic, 0);
-        String address = "http://" + kafka.cluster().node(0).http();
+        String address = kafka.cluster().node(0).console();
         try (Admin admin = kafka.admin()) {
             Kafka.get(admin.alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(1234)))
                     .all());
@@ -108,7 +108,7 @@ class ConsoleIT {
                 "{'offsets':[{'topic':'" + topic + "','partition':0,'offset':0}]}");
         web.json("PATCH", "cluster", "{'settings':{'cluster.name':'Shop production'}}");
         try {
-            browse("http://" + web.node().http(), "guards", topic);
+            browse(web.node().console(), "guards", topic);
         } finally {
             web.json("PATCH", "cluster", "{'settings':{'cluster.name':null}}");
         }
@@ -132,7 +132,7 @@ class ConsoleIT {
 
         Web web = new Web(kafka.cluster().node(0));
         try {
-            browse("http://" + web.node().http(), "schedules", topic, MARKUP);
+            browse(web.node().console(), "schedules", topic, MARKUP);
         } finally {
             web.json("DELETE", "topics/" + topic, ""); // other tests would see the warning about the target
         }
@@ -143,7 +143,7 @@ class ConsoleIT {
     void anOrderedQueueShowsItsBlockingKeyAndWarns(Kafka kafka) throws Exception {
         String queue = kafka.topic(1);
         String bootstrap = kafka.cluster().bootstrap();
-        String address = "http://" + kafka.cluster().node(0).http();
+        String address = kafka.cluster().node(0).console();
         Image.Result created = Image.built().run("queues", "create", queue, "-b", bootstrap);
         assertEquals(0, created.exit(), created.err());
         browse(address, "setOrder", queue);
@@ -169,7 +169,7 @@ class ConsoleIT {
                             .toArray(String[]::new));
             assertEquals(0, result.exit(), result.err());
         }
-        browse("http://" + kafka.cluster().node(0).http(), "queue", queue);
+        browse(kafka.cluster().node(0).console(), "queue", queue);
         assertEquals(List.of("first", MARKUP, MARKUP), Reading.values(Reading.all(kafka, queue, 0)));
     }
 
@@ -186,7 +186,7 @@ class ConsoleIT {
                     var _ = producer.send(new ProducerRecord<>(topic, "order-" + i, i == 7 ? "needle" : "hay"));
                 }
             }
-            browse("http://" + cluster.node(0).http(), "tiering", topic);
+            browse(cluster.node(0).console(), "tiering", topic);
         }
     }
 
@@ -199,7 +199,7 @@ class ConsoleIT {
         for (String topic : List.of("a" + first, "b" + first, "c" + first + second, "d" + second)) {
             web.json("POST", "topics", "{'name':'" + topic + "','partitions':1}");
         }
-        browse("http://" + node.http(), "rows", first, second);
+        browse(node.console(), "rows", first, second);
     }
 
     @Test
@@ -224,7 +224,7 @@ class ConsoleIT {
                             : "{'valueSchemaId':" + id + ",'value':'" + order + "'}");
         }
         TopicPartition partition = new TopicPartition(topic, 0);
-        String address = "http://" + node.http();
+        String address = node.console();
         try (Admin admin = kafka.admin();
                 var producer = kafka.producer("transactional.id", topic, "transaction.timeout.ms", 600_000)) {
             Kafka.get(admin.alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(1)))
@@ -258,13 +258,13 @@ class ConsoleIT {
             Kafka.get(producer.send(new ProducerRecord<>(topic, 1003, 1_700_000_000_000L)));
             producer.commitTransaction();
         }
-        browse("http://" + kafka.cluster().node(0).http(), "formats", topic, LAUNCHER);
+        browse(kafka.cluster().node(0).console(), "formats", topic, LAUNCHER);
     }
 
     @Test
     @Tag("long")
     void schemaIsRegisteredAfterItsCheck(Kafka kafka) throws Exception {
-        browse("http://" + kafka.cluster().node(0).http(), "register", Kafka.name("subject"));
+        browse(kafka.cluster().node(0).console(), "register", Kafka.name("subject"));
     }
 
     /** Registers an Avro record with some more fields, and returns its id. Single quotes stand for double ones. */
@@ -293,7 +293,7 @@ class ConsoleIT {
     @Test
     void administratorLogsInAndGivesAUserATopic(SecureCluster cluster) throws Exception {
         browse(
-                "http://" + cluster.brokers.node(0).http(),
+                cluster.brokers.node(0).console(),
                 "access",
                 cluster.admin().topic(1),
                 Files.readString(cluster.folder.resolve("admin.password")).strip());

@@ -177,8 +177,8 @@ class OutagesIT {
             link(cluster, folder);
             awaitWhole(asked);
             assertAll(
-                    () -> Browser.browse("http://" + asked.http(), "outage", "healthy", Expected.WHOLE.name()),
-                    () -> Browser.browse("http://" + last.http(), "freeze", Long.toString(last.pid())),
+                    () -> Browser.browse(asked.console(), "outage", "healthy", Expected.WHOLE.name()),
+                    () -> Browser.browse(last.console(), "freeze", Long.toString(last.pid())),
                     () -> {
                         last.signal("STOP");
                         check(asked, "frozen-broker", ONE_DOWN, Expected.WHOLE_OR_WARNING);
@@ -219,7 +219,7 @@ class OutagesIT {
         assertAll(
                 outage,
                 () -> assertEquals(List.of(), faults(asked, expected)),
-                () -> Browser.browse("http://" + asked.http(), "outage", outage, expected.name()));
+                () -> Browser.browse(asked.console(), "outage", outage, expected.name()));
     }
 
     private static List<Answer> faults(BrokerNode asked, Expected expected) {

@@ -132,6 +132,7 @@ final class BacklogMemoryIT {
 
     private HttpResponse<String> get(BrokerNode broker, String path) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://" + broker.http() + path))
+                .header("Gokafka-Console", broker.consoleToken().orElseThrow())
                 .timeout(Brokers.TIMEOUT);
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }

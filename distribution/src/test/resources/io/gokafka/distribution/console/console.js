@@ -3,7 +3,8 @@ const assert = require('assert');
 const axe = require('axe-core');
 const { chromium } = require('playwright-core');
 
-const [address, scenario, ...args] = process.argv.slice(2);
+const [link, scenario, ...args] = process.argv.slice(2);
+const address = new URL(link).origin;
 const problems = [];
 let page;
 
@@ -520,7 +521,7 @@ const scenarios = {
     page = await browser.newPage({ ignoreHTTPSErrors: true });
     page.on('pageerror', error => problems.push(error.stack));
     page.on('console', message => message.text().includes('Content Security Policy') && problems.push(message.text()));
-    await page.goto(address);
+    await page.goto(link);
     await page.evaluate(axe.source);
     await scenarios[scenario](...args).catch(async error => problems.push(error.stack, await page.innerText('body')));
   } finally {

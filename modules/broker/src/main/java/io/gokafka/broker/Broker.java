@@ -1,17 +1,24 @@
 package io.gokafka.broker;
 
 import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.SecurityMode;
+import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.LoadedConfig;
+import io.gokafka.broker.config.MonitoringKeys;
+import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.broker.datadir.ConsoleToken;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.lifecycle.BrokerStartup;
 import io.gokafka.broker.lifecycle.RunningBroker;
 import io.gokafka.broker.plugin.Plugins;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -34,8 +41,10 @@ public final class Broker implements AutoCloseable {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
 
     private final RunningBroker running;
+    private final Settings settings;
 
-    private Broker(RunningBroker running) {
+    private Broker(RunningBroker running, Settings settings) {
+        this.settings = settings;
         this.running = running;
     }
 
@@ -53,7 +62,7 @@ public final class Broker implements AutoCloseable {
         List<BrokerFeature> features = Stream.concat(BuiltInFeatures.all().stream(), added.stream())
                 .sorted(Comparator.comparingInt(BrokerFeature::order))
                 .toList();
-        return new Broker(BrokerStartup.start(config, plugins, features, version()));
+        return new Broker(BrokerStartup.start(config, plugins, features, version()), config.settings());
     }
 
     /** The gokafka version. */
@@ -73,6 +82,22 @@ public final class Broker implements AutoCloseable {
     /** The broker's name and addresses. */
     public BrokerInfo info() {
         return running.info();
+    }
+
+    /**
+     * The link to the web console. If {@code http-addr} is on loopback and logging in is optional, the link contains the token that lets
+     * a visitor view records, so treat it as a secret. The first call stores that token in the data directory.
+     */
+    public synchronized URI console() {
+        String page = "http://" + info().endpoint(BrokerInfo.HTTP).orElseThrow() + "/";
+        if (!BrokerConfig.from(settings).listeners().http().isLoopback()
+                || settings.get(SecurityKeys.MODE) == SecurityMode.REQUIRED
+                || settings.get(MonitoringKeys.CONSOLE) == MonitoringKeys.ConsoleMode.OFF) {
+            return URI.create(page);
+        }
+        ConsoleToken token = new ConsoleToken(dataDirectory());
+        token.create();
+        return URI.create(page + token.query());
     }
 
     /** The broker's data directory. */

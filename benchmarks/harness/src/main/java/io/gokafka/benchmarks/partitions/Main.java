@@ -83,11 +83,12 @@ public final class Main implements Command.Options {
 
     private boolean run() throws IOException, InterruptedException {
         Results results = Results.toTheFirst(List.of(CONTENDER));
+        Map<String, String> settings = Map.of("consensus", consensus, "console-records", "everywhere");
         for (int round = 1; round <= rounds; round++) {
             System.err.println("partitions: round " + round + " of " + rounds);
             results.nextRound();
             Path data = Files.createTempDirectory(directory, "gokafka-partitions");
-            try (Peer peer = Peer.gokafka(image, data, brokers, Map.of("consensus", consensus), Optional.empty())) {
+            try (Peer peer = Peer.gokafka(image, data, brokers, settings, Optional.empty())) {
                 ObjDoubleConsumer<String> measured = (what, value) -> results.add(what, CONTENDER, value);
                 if (console) {
                     new ConsoleTrial(peer, partitions, measured).run();

@@ -73,10 +73,10 @@ final class TestCluster {
         });
     }
 
-    /** The Kafka address and the HTTP address of each broker. */
+    /** The Kafka address and the console link of each broker. */
     synchronized List<String> addresses() {
         return nodes.stream()
-                .flatMap(node -> Stream.of(node.address("kafka"), node.address(BrokerInfo.HTTP)))
+                .flatMap(node -> Stream.of(node.address("kafka"), node.console()))
                 .map(Object::toString)
                 .toList();
     }

@@ -98,7 +98,7 @@ public final class TestHost implements UnaryOperator<List<String>> {
      * Starts a cluster.
      *
      * @param settings triples of a broker's number (0 for all brokers), a key and a value
-     * @return the cluster's id and folder, then the Kafka address and the HTTP address of each broker
+     * @return the cluster's id and folder, then the Kafka address and the console link of each broker
      */
     private List<String> start(int brokers, List<String> settings) throws IOException, InterruptedException {
         List<Map<String, String>> chosen = TestSettings.ofEachBroker(brokers, settings);

@@ -13,12 +13,14 @@ import io.gokafka.broker.Broker;
 import io.gokafka.broker.config.ConfigLoader;
 import io.gokafka.broker.config.LoadedConfig;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -153,6 +155,11 @@ final class TestNode implements AutoCloseable {
 
     boolean connectsByTls() {
         return List.of("preferred", "required").contains(settings.getOrDefault("security", "off"));
+    }
+
+    /** The link to the console of a running broker, which stays valid across restarts. */
+    URI console() {
+        return Objects.requireNonNull(broker).console();
     }
 
     String registryUrl() {

@@ -15,6 +15,7 @@ import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.StopSignal;
 import io.gokafka.cli.io.Terminal;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,6 +91,7 @@ public final class BrokerProcess {
         // directory.
         stop.onStop(
                 () -> Thread.ofPlatform().daemon().name("closing").start(() -> close(broker)), handover.plus(MARGIN));
+        URI console = broker.console();
         try {
             CompletableFuture.anyOf(broker.ready(), broker.terminated()).get();
             if (!broker.terminated().isDone()) {
@@ -100,6 +102,9 @@ public final class BrokerProcess {
                 HealthFile.write(
                         BrokerConfig.from(config.settings()).listeners().http(), broker.info());
                 adviceOnRegistry(broker.info()).ifPresent(advice -> log.log(System.Logger.Level.INFO, advice));
+                if (console.getQuery() != null) {
+                    log.log(System.Logger.Level.INFO, "Web console: {0}", console);
+                }
                 lines.forEach(line -> terminal.out().line(isJson ? asJson(line) : line));
                 terminal.out().flush();
             }

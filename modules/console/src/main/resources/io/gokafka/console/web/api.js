@@ -9,6 +9,13 @@ const REFRESH_TIMEOUT_MILLIS = 20000;
 /** Longer than a broker waits for other brokers, so that the broker's own reason arrives. */
 const CALL_TIMEOUT_MILLIS = 60000;
 
+// The link that the broker prints has a token. It is kept for later visits, and removed from the address so that copied links lack it.
+const token = new URLSearchParams(location.search).get('token');
+if (/^\w+$/.test(token ?? '')) {
+  localStorage.token = token;
+  history.replaceState(null, '', location.pathname + location.hash);
+}
+
 /** A template tag that makes each value one segment of a path. */
 export const path = (parts, ...names) => String.raw(parts, ...names.map(encodeURIComponent));
 
@@ -28,7 +35,7 @@ export async function call(method, where, fields = {}, options = {}) {
     method,
     signal: AbortSignal.any([signal, AbortSignal.timeout(timeout)].filter(Boolean)),
     // With X-Requested-With, an answer of 401 has no challenge, so the browser opens no dialog of its own.
-    headers: { 'Gokafka-Console': '1', 'X-Requested-With': 'fetch', ...(authorization && { Authorization: authorization }) },
+    headers: { 'Gokafka-Console': localStorage.token ?? '1', 'X-Requested-With': 'fetch', ...(authorization && { Authorization: authorization }) },
     body: isGet ? undefined : JSON.stringify(fields),
   }).catch(unanswered);
   const text = await response.text().catch(unanswered);

@@ -50,11 +50,25 @@ public final class KnownHosts {
     }
 
     /**
-     * Whether a request without a login may read the status and the metrics. Monitors on other machines come under any name that leads to
-     * the port, so only a port on loopback needs a known name.
+     * Whether a request without a login may use the status, the metrics and the schema registry. Monitors and serializers on other machines
+     * come under any name that leads to the port, so off loopback only browsers need a known name.
      */
-    public boolean maySeeStatus(HttpRequest request) {
-        return !isOnLoopback || isKnown(request);
+    public boolean admits(HttpRequest request) {
+        return isKnown(request) || !(isOnLoopback || isFromBrowser(request));
+    }
+
+    /**
+     * A page's script can suppress {@code Referer} and replace {@code User-Agent}, and a GET over plain HTTP has neither {@code Origin} nor
+     * {@code Sec-Fetch-*}. It can change {@code Accept-Language} but not remove it. Node's {@code fetch} sends that header too, along with a
+     * lone {@code Sec-Fetch-Mode}, which a script cannot set.
+     */
+    private static boolean isFromBrowser(HttpRequest request) {
+        Set<String> headers = request.headers().keySet();
+        return headers.contains("origin")
+                || headers.contains("referer")
+                || headers.contains("sec-fetch-site")
+                || request.header("user-agent").startsWith("Mozilla/")
+                || (headers.contains("accept-language") && !headers.contains("sec-fetch-mode"));
     }
 
     /** Whether a request names the broker by a known name, by an address, or not at all. */

@@ -40,7 +40,7 @@ public final class StatusHandler implements HttpHandler {
     /** A probe may come under any name. But remarks name topics, so they are only for who may see topics without a login. */
     private HttpAnswer ready(HttpRequest request) {
         return switch (source.readiness()) {
-            case Readiness.Ready _ when security.isRequired() || !hosts.maySeeStatus(request) -> HttpAnswer.ok("ok\n");
+            case Readiness.Ready _ when security.isRequired() || !hosts.admits(request) -> HttpAnswer.ok("ok\n");
             case Readiness.Ready(List<String> remarks) ->
                 HttpAnswer.ok(
                         Stream.concat(Stream.of("ok"), remarks.stream()).collect(Collectors.joining("\n", "", "\n")));
@@ -62,7 +62,7 @@ public final class StatusHandler implements HttpHandler {
         if (behind.isEmpty()) {
             return HttpAnswer.ok("ok\n");
         }
-        int named = security.isRequired() || !hosts.maySeeStatus(request) ? 0 : MAX_LISTED;
+        int named = security.isRequired() || !hosts.admits(request) ? 0 : MAX_LISTED;
         return HttpAnswer.error(
                 503,
                 Stream.concat(
@@ -85,7 +85,7 @@ public final class StatusHandler implements HttpHandler {
     /** Brokers that join, and commands, ask in HTTP/1.0 under whatever name they were given. They need no topics. */
     private HttpAnswer cluster(HttpRequest request) throws InterruptedException {
         RequestContext client = new HttpLogin(security).observer(request);
-        boolean isUnknown = HttpLogin.isAnonymous(client) && !hosts.maySeeStatus(request);
+        boolean isUnknown = HttpLogin.isAnonymous(client) && !hosts.admits(request);
         if (isUnknown && !request.isHttp10()) {
             hosts.check(request);
         }

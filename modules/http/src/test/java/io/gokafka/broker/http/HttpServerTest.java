@@ -345,7 +345,7 @@ class HttpServerTest {
     }
 
     @Test
-    void portThatOtherMachinesReachTellsTheStatusUnderAnyName() throws IOException {
+    void portThatOtherMachinesReachAdmitsProgramsButNotBrowsersUnderAnyName() throws IOException {
         status.readiness = new Readiness.Ready(List.of("t-0 does not work here"));
         KnownHosts hosts =
                 KnownHosts.of(new Settings(Map.of("http-addr", "0.0.0.0:8080", "http-advertised-addr", "node1:8080")));
@@ -354,6 +354,22 @@ class HttpServerTest {
 
         assertTrue(RawHttp.get(server.boundAddress(), "/cluster").contains("\"name\":\"t\""));
         assertEquals("ok\nt-0 does not work here\n", RawHttp.body(RawHttp.get(server.boundAddress(), "/health/ready")));
+
+        String request = "GET /cluster HTTP/1.1\r\nHost: other-site.example\r\nConnection: close\r\n";
+        for (String program : List.of("User-Agent: Prometheus/3.5", "Accept-Language: *\r\nSec-Fetch-Mode: cors")) {
+            String response = RawHttp.exchange(server.boundAddress(), request + program + "\r\n\r\n");
+            assertTrue(response.startsWith("HTTP/1.1 200"), response);
+        }
+        for (String browser : List.of(
+                "Origin: null",
+                "Referer: http://other-site.example/",
+                "User-Agent: Mozilla/5.0",
+                "User-Agent: node\r\nAccept-Language: *",
+                "Accept-Language:",
+                "Sec-Fetch-Mode: cors\r\nSec-Fetch-Site: same-origin")) {
+            String response = RawHttp.exchange(server.boundAddress(), request + browser + "\r\n\r\n");
+            assertTrue(response.startsWith("HTTP/1.1 403") && response.contains("console-hosts"), browser + response);
+        }
     }
 
     @Test

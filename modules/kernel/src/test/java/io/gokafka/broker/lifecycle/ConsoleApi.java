@@ -10,16 +10,16 @@ import io.gokafka.api.HostPort;
 import java.util.List;
 
 /** The console's API at a broker's HTTP port. Single quotes in a body stand for double quotes. */
-public record ConsoleApi(HostPort address) {
+public record ConsoleApi(HostPort address, String token) {
     /** The answer to a call that must succeed. */
     public JsonObject json(String call, String body) {
-        HttpReply answer = send(call, body, "Host: localhost", "Gokafka-Console: 1");
+        HttpReply answer = send(call, body, "Host: localhost", "Gokafka-Console: " + token);
         assertEquals(200, answer.status(), answer.body());
         return JsonParser.parseString(answer.body()).getAsJsonObject();
     }
 
     public void assertRefused(String words, String call, String body) {
-        HttpReply answer = send(call, body, "Host: localhost", "Gokafka-Console: 1");
+        HttpReply answer = send(call, body, "Host: localhost", "Gokafka-Console: " + token);
         assertTrue(answer.status() >= 400 && answer.body().contains(words), answer.toString());
     }
 

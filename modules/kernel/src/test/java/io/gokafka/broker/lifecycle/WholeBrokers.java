@@ -23,6 +23,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.ConfigLoader;
+import io.gokafka.broker.datadir.ConsoleToken;
 import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.ProbeFeature;
@@ -294,14 +295,26 @@ public final class WholeBrokers implements AutoCloseable {
     }
 
     public static String page(RunningBroker broker, String path) {
-        HttpReply answer = HttpReply.of(address(broker, BrokerInfo.HTTP), "GET " + path, "", "Host: localhost");
+        HttpReply answer = HttpReply.of(
+                address(broker, BrokerInfo.HTTP),
+                "GET " + path,
+                "",
+                "Host: localhost",
+                "Gokafka-Console: " + consoleToken(broker));
         assertEquals(200, answer.status(), answer.body());
         return answer.body();
     }
 
     /** The console of the first running broker. Needs the feature {@code management}. */
     public ConsoleApi console() {
-        return new ConsoleApi(address(running().getFirst(), BrokerInfo.HTTP));
+        RunningBroker first = running().getFirst();
+        return new ConsoleApi(address(first, BrokerInfo.HTTP), consoleToken(first));
+    }
+
+    private static synchronized String consoleToken(RunningBroker broker) {
+        ConsoleToken token = new ConsoleToken(broker.dataDirectory());
+        token.create();
+        return token.read().orElseThrow();
     }
 
     @Override

@@ -15,13 +15,13 @@ public final class MonitoringKeys {
         WRITE,
         /** There is no console. */
         OFF,
-        /** As {@link #AUTO}, and also visitors without a login when {@code http-addr} is on loopback and no proxy is in between. */
+        /** As {@link #AUTO}, and also visitors with the token from the console's link, when {@code http-addr} is on loopback. */
         LOOPBACK
     }
 
     /** Where the console shows records to visitors without a login. */
     public enum RecordsShown {
-        /** When {@code http-addr} is on loopback. */
+        /** To visitors with the token from the console's link, when {@code http-addr} is on loopback. */
         LOOPBACK,
         /** To every client that reaches the port. */
         EVERYWHERE,
@@ -41,17 +41,17 @@ public final class MonitoringKeys {
     public static final ConfigKey<ConsoleMode> CONSOLE = ConfigKey.choice(
             "console",
             ConsoleMode.AUTO,
-            "Who can make changes through the web console and its API on http-addr. auto: authenticated users only. write: also unauthenticated clients, if the broker accepts them. loopback: like write, but only on a loopback address and without a proxy (the default for 'gokafka cluster'). read: nobody.");
+            "Who can make changes through the web console and its API on http-addr. auto: authenticated users only. write: also unauthenticated clients, if the broker accepts them. loopback: like write, but only on a loopback address and with the link that the broker prints (the default for 'gokafka cluster'). read: nobody.");
 
     public static final ConfigKey<RecordsShown> CONSOLE_RECORDS = ConfigKey.choice(
             "console-records",
             RecordsShown.LOOPBACK,
-            "Where the console shows records to unauthenticated users. loopback: only if http-addr is a loopback address. nowhere: never, even to authenticated users.");
+            "Where the console shows records to unauthenticated users. loopback: only on a loopback address and with the link that the broker prints. nowhere: never, even to authenticated users.");
 
     public static final ConfigKey<List<String>> CONSOLE_HOSTS = ConfigKey.list(
             "console-hosts",
             "",
-            "Host names at which the console can be opened without authentication, in addition to IP addresses, localhost and http-advertised-addr.");
+            "Host names at which browsers can reach the console and the schema registry without authentication, in addition to IP addresses, localhost and http-advertised-addr.");
 
     public static final ConfigKey<Boolean> METRICS = ConfigKey.flag(
             "metrics",

@@ -15,7 +15,7 @@ final class Cluster {
     private final String id;
     private final Path folder;
     private final List<String> kafkaAddresses = new ArrayList<>();
-    private final List<String> httpAddresses = new ArrayList<>();
+    private final List<String> consoles = new ArrayList<>();
 
     /** Set when the brokers are closed. */
     private @Nullable List<String> lastLog;
@@ -26,7 +26,7 @@ final class Cluster {
         folder = Path.of(started.get(1));
         for (int i = 2; i < started.size(); i += 2) {
             kafkaAddresses.add(started.get(i));
-            httpAddresses.add(started.get(i + 1));
+            consoles.add(started.get(i + 1));
         }
     }
 
@@ -50,8 +50,8 @@ final class Cluster {
         return kafkaAddresses;
     }
 
-    List<String> httpAddresses() {
-        return httpAddresses;
+    List<String> consoles() {
+        return consoles;
     }
 
     void createTopic(Plan.Topic topic) {

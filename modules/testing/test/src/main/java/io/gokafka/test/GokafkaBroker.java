@@ -90,9 +90,12 @@ public sealed class GokafkaBroker implements AutoCloseable permits JUnitBroker {
         return String.join(",", cluster.call("registry"));
     }
 
-    /** The web console of a broker. The paths {@code /metrics} and {@code /health/ready} are on the same port. */
+    /**
+     * The link to a broker's web console, with the token for viewing records in its query. Use {@link URI#resolve(String)} for the other
+     * paths on that port, such as {@code /metrics} and {@code /health/ready}.
+     */
     public URI console(int broker) {
-        return URI.create("http://" + cluster.httpAddresses().get(checked(broker) - 1) + "/");
+        return URI.create(cluster.consoles().get(checked(broker) - 1));
     }
 
     /** Creates a topic of 1 or more partitions, and returns when each partition has a leader. It is an error if the topic exists. */

@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.server;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.broker.datadir.ConsoleToken;
 import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.io.Output;
@@ -44,8 +45,7 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
         String first = "localhost:" + nodes.getFirst().grpc().port();
         out.text("\nA cluster of " + nodes.size() + (nodes.size() == 1 ? " broker" : " brokers") + " is ready:\n\n"
                 + table.render() + warning(absent, gokafka, first) + "\n" + kafkaBootstrap(first)
-                + "Web console:    " + scheme
-                + nodes.getFirst().http() + "/\n"
+                + consoles()
                 + "\nTry it in another terminal:\n\n"
                 + "  " + gokafka + " produce " + first + " greetings 0 \"first message\"\n"
                 + "  " + gokafka + " consume " + first + " greetings 0\n"
@@ -56,6 +56,14 @@ record ClusterBanner(Path launcher, List<Node> nodes, List<Long> pids, String sc
                         : "")
                 + "\nCtrl-C stops all brokers. Run the same command to restart them with their data.\n\n");
         out.flush();
+    }
+
+    /** Each broker has its own token, and the other links are needed when the first broker is down. */
+    private String consoles() {
+        return nodes.stream()
+                .map(node -> scheme + node.http() + "/"
+                        + (scheme.equals("http://") ? new ConsoleToken(node.dataDirectory()).query() : ""))
+                .collect(Collectors.joining("\n                ", "Web console:    ", "\n"));
     }
 
     /** The address for a Kafka client; empty if the brokers do not serve Kafka clients. */

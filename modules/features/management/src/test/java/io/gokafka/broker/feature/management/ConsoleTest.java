@@ -25,6 +25,7 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.lifecycle.HttpReply;
 import io.gokafka.broker.lifecycle.WholeBrokers;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Path;
@@ -424,15 +425,30 @@ final class ConsoleTest {
         assertTrue(rest.stream().noneMatch(each -> each.get("effective").getAsBoolean()));
     }
 
+    /** A proxy such as nginx names the broker's own address in Host, and adds no header by default. */
+    @Test
+    void recordsRequireTheTokenFromTheLink() {
+        cluster.retry(new CreateTopic("payroll", 1, 1, Map.of(), false));
+        cluster.console().json("POST topics/payroll/records", "{'value':'salary'}");
+        String read = "GET topics/payroll/records";
+
+        for (String guess : List.of("", "1", "0".repeat(32))) {
+            HttpReply reply = cluster.console().send(read, "", "Host: 127.0.0.1", "Gokafka-Console: " + guess);
+            assertEquals(403, reply.status(), reply.body());
+            assertTrue(reply.body().contains("console.token"), reply.body());
+        }
+        assertTrue(cluster.console().json(read, "").toString().contains("salary"));
+    }
+
     @Test
     void consoleOnLoopbackWritesOnlyForItsOwnPages() {
-        String own = "Gokafka-Console: 1";
+        String own = "Gokafka-Console: " + cluster.console().token();
         for (List<String> headers : List.of(
                 List.of("Host: localhost", "Origin: http://other.test", "Content-Type: text/plain"),
                 List.of("Host: localhost", own, "Sec-Fetch-Site: cross-site"),
                 List.of("Host: localhost", own, "Sec-Fetch-Site: same-site"),
                 List.of("Host: rebound.test", own, "Sec-Fetch-Site: same-origin"),
-                List.of("Host: localhost", own, "X-Forwarded-For: 192.0.2.7"))) {
+                List.of("Host: localhost", "Gokafka-Console: 1"))) {
             String[] lines = headers.toArray(String[]::new);
             assertEquals(
                     403,

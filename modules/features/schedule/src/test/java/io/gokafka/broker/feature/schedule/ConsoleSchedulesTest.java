@@ -33,7 +33,7 @@ final class ConsoleSchedulesTest {
                             "{'keyBase64':'gAAB','value':'v','headers':[{'name':'deliver-at','value':'"
                                     + Instant.now().plusSeconds(3600) + "'}]}");
 
-            String[] behindProxy = {"Host: localhost", "Gokafka-Console: 1", "X-Forwarded-For: 192.0.2.1"};
+            String[] behindProxy = {"Host: localhost", "Gokafka-Console: 1"};
             assertEquals(403, cluster.console().send(LIST, "", behindProxy).status());
             assertEquals(
                     403, cluster.console().send(CANCEL, BINARY_KEY, behindProxy).status());

@@ -11,24 +11,30 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.MonitoringKeys;
 import io.gokafka.broker.config.MonitoringKeys.ConsoleMode;
 import io.gokafka.broker.config.MonitoringKeys.RecordsShown;
+import io.gokafka.broker.datadir.ConsoleToken;
 import io.gokafka.broker.http.HttpLogin;
 import io.gokafka.broker.http.HttpRequest;
 import io.gokafka.broker.http.KnownHosts;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Who may use the console for what, before any rule is asked. Every web page can make a browser send requests to a loopback address, and
- * can point its own name there. So names are checked, and a change needs a header that other sites cannot send.
+ * can point its own name there. So names are checked, and a change needs a header that other sites cannot send. A proxy on this machine
+ * can publish a loopback port without a trace in the request, so only the {@link ConsoleToken} in that header marks a visitor as local.
  */
 final class Admission {
     private static final String HEADER = "gokafka-console";
+    private static final String NEEDS_TOKEN =
+            " requires the console link that this broker printed at startup, which ends in ?token= and the contents of "
+                    + ConsoleToken.FILE
+                    + " in its data directory. To allow it for every visitor, start the broker with --set ";
 
     private final HttpLogin login;
     private final Visits visits;
     private final ConsoleMode mode;
     private final RecordsShown records;
     private final boolean isOnLoopback;
+    private final ConsoleToken token;
     private final KnownHosts hosts;
 
     Admission(Settings settings, Backend backend) {
@@ -36,7 +42,9 @@ final class Admission {
         visits = backend.visits();
         mode = settings.get(MonitoringKeys.CONSOLE);
         records = settings.get(MonitoringKeys.CONSOLE_RECORDS);
-        isOnLoopback = BrokerConfig.from(settings).listeners().http().isLoopback();
+        BrokerConfig config = BrokerConfig.from(settings);
+        isOnLoopback = config.listeners().http().isLoopback();
+        token = new ConsoleToken(config.dataDirectory());
         hosts = KnownHosts.of(settings);
     }
 
@@ -51,7 +59,7 @@ final class Admission {
     /** The client of {@code /metrics}. */
     RequestContext scraper(HttpRequest request) throws InterruptedException {
         RequestContext client = login.observer(request);
-        if (isAnonymous(client) && !hosts.maySeeStatus(request)) {
+        if (isAnonymous(client) && !hosts.admits(request)) {
             hosts.check(request);
         }
         return client;
@@ -79,19 +87,20 @@ final class Admission {
         boolean mayChange = switch (mode) {
             case WRITE -> true;
             case AUTO -> !isAnonymous(client);
-            case LOOPBACK -> !isAnonymous(client) || isLocal(request);
+            case LOOPBACK -> !isAnonymous(client) || hasToken(request);
             case READ, OFF -> false;
         };
-        return mayChange
-                ? Optional.empty()
-                : Optional.of("this console is read-only; to allow changes, start the broker with --set console=write");
+        if (mayChange) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                mode == ConsoleMode.LOOPBACK && isOnLoopback
+                        ? "making changes" + NEEDS_TOKEN + "console=write"
+                        : "this console is read-only; to allow changes, start the broker with --set console=write");
     }
 
-    /** A proxy on this machine would publish a loopback port. */
-    private boolean isLocal(HttpRequest request) {
-        return isOnLoopback
-                && Stream.of("forwarded", "x-forwarded-for", "x-real-ip", "via")
-                        .allMatch(name -> request.header(name).isEmpty());
+    private boolean hasToken(HttpRequest request) {
+        return isOnLoopback && token.matches(request.header(HEADER));
     }
 
     /** Why a client is shown no records, if that is so. */
@@ -100,10 +109,12 @@ final class Admission {
             case EVERYWHERE -> Optional.empty();
             case NOWHERE -> Optional.of("viewing records is disabled on this broker (console-records=nowhere)");
             case LOOPBACK ->
-                isLocal(request) || !isAnonymous(client)
+                !isAnonymous(client) || hasToken(request)
                         ? Optional.empty()
                         : Optional.of(
-                                "this console is reachable from other machines, so viewing records requires logging in, or starting the broker with --set console-records=everywhere");
+                                isOnLoopback
+                                        ? "viewing records" + NEEDS_TOKEN + "console-records=everywhere"
+                                        : "this console is reachable from other machines, so viewing records requires logging in, or starting the broker with --set console-records=everywhere");
         };
     }
 

@@ -68,7 +68,7 @@ public final class RegistryHandler implements HttpHandler {
                     RestError.FORBIDDEN, "requests from a web page must use content type " + RestCall.MEDIA_TYPE);
         }
         RequestContext client = login.client(request);
-        if (HttpLogin.isAnonymous(client) && !hosts.maySeeStatus(request)) {
+        if (HttpLogin.isAnonymous(client) && !hosts.admits(request)) {
             hosts.check(request);
         }
         return client;
