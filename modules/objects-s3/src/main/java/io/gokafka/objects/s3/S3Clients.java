@@ -103,9 +103,11 @@ final class S3Clients implements AutoCloseable {
                 .overrideConfiguration(client -> client.defaultProfileFile(noProfiles)
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(ATTEMPTS)
+                                .retryOnException(S3Failures::isTransient)
                                 .throttlingBackoffStrategy(WHEN_THROTTLED)
                                 .circuitBreakerEnabled(false)
                                 .build())
+                        .addExecutionInterceptor(new WriteConfirmation())
                         .apiCallAttemptTimeout(settings.timeout().multipliedBy(SLOW_ATTEMPT))
                         .apiCallTimeout(callTimeout(settings)));
     }

@@ -4,6 +4,8 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.objects.ObjectStoreException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -13,6 +15,18 @@ record S3Failures(String location, String bucket, Encryption encryption) {
     static final String WRONG_KEY = "the access key is invalid; fix the brokers' credentials";
 
     private static final String ENCRYPTION_KEYS = Encryption.KIND.name() + " and " + Encryption.KMS_KEY.name();
+
+    private static final int REQUEST_TIMEOUT = 408;
+    private static final int CLIENT_CLOSED_REQUEST = 499;
+
+    private static final Set<String> DAMAGED_UPLOAD = Set.of(
+            "BadDigest",
+            "InvalidDigest",
+            "IncompleteBody",
+            "ClientDisconnect",
+            "RequestTimeout",
+            "XAmzContentSHA256Mismatch");
+    private static final Set<String> CONFLICT = Set.of("ConditionalRequestConflict", "OperationAborted");
 
     /** What was asked of the server. */
     enum Call {
@@ -40,6 +54,31 @@ record S3Failures(String location, String bucket, Encryption encryption) {
     /** Whether a right is missing, as opposed to a wrong key or an archived object. */
     static boolean isDenial(SdkException failure) {
         return hasCode(failure, "AccessDenied") || hasCode(failure, "status 403");
+    }
+
+    /** Whether the server's response says that the same request may succeed later. Decides both the SDK's retries and the callers'. */
+    static boolean isTransient(Throwable failure) {
+        return failure instanceof AwsServiceException answer
+                && transientCause(answer).isPresent();
+    }
+
+    private static Optional<String> transientCause(AwsServiceException failure) {
+        String code = codeOf(failure);
+        int status = failure.statusCode();
+        if (DAMAGED_UPLOAD.contains(code)) {
+            return Optional.of("the upload did not arrive intact");
+        }
+        if (CONFLICT.contains(code)) {
+            return Optional.of("another request is modifying the same object");
+        }
+        if (status == REQUEST_TIMEOUT || status == CLIENT_CLOSED_REQUEST) {
+            return Optional.of("the request did not arrive in time");
+        }
+        return (status >= 500 && status != 501)
+                        || failure.isThrottlingException()
+                        || code.equals("KMS.ThrottlingException")
+                ? Optional.of("the server is overloaded or failing")
+                : Optional.empty();
     }
 
     ObjectStoreException of(Call call, String key, SdkException failure) {
@@ -86,24 +125,18 @@ record S3Failures(String location, String bucket, Encryption encryption) {
             case "ObjectLockedByBucketPolicy", "RetentionPolicyNotMet" ->
                 ObjectStoreException.refused(answer + "a retention rule on the bucket prevents "
                         + (call == Call.DELETE ? "deleting" : "overwriting") + " objects");
-            case "BadDigest", "InvalidDigest", "RequestTimeout", "XAmzContentSHA256Mismatch" ->
-                ObjectStoreException.unavailable(answer + "the upload did not arrive intact");
-            case "ConditionalRequestConflict" ->
-                ObjectStoreException.unavailable(answer + "another request is modifying the same object");
             default -> ofStatus(failure, answer, advice(call, failure));
         };
     }
 
     /** {@code advice} is for a refusal by the server itself. */
     static ObjectStoreException ofStatus(AwsServiceException failure, String answer, String advice) {
-        int status = failure.statusCode();
-        if ((status >= 500 && status != 501)
-                || failure.isThrottlingException()
-                || hasCode(failure, "KMS.ThrottlingException")) {
-            return ObjectStoreException.unavailable(answer + "the server is overloaded or failing");
+        Optional<String> cause = transientCause(failure);
+        if (cause.isPresent()) {
+            return ObjectStoreException.unavailable(answer + cause.get());
         }
         return ObjectStoreException.refused(answer
-                + (status == 407
+                + (failure.statusCode() == 407
                         ? "the proxy requires valid credentials in " + Connections.PROXY_LOGIN.name()
                         : advice));
     }

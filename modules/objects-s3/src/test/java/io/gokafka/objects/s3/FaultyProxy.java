@@ -31,11 +31,13 @@ final class FaultyProxy implements AutoCloseable {
         WHOLE_ANSWER
     }
 
-    private static final String ABC = "HTTP/1.1 200 OK\r\nContent-Length: 3\r\nConnection: close\r\n\r\nabc";
+    private static final String ABC =
+            "HTTP/1.1 200 OK\r\nETag: \"abc\"\r\nContent-Length: 3\r\nConnection: close\r\n\r\nabc";
     private static final Pattern LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
+    private final Queue<String> responses = new ConcurrentLinkedQueue<>();
     private final int serverPort;
 
     FaultyProxy(int serverPort) throws IOException {
@@ -49,6 +51,12 @@ final class FaultyProxy implements AutoCloseable {
 
     void next(Fault... coming) {
         faults.addAll(List.of(coming));
+    }
+
+    /** Responds to one more request without asking the server. Each header ends with CRLF. */
+    void respond(int status, String headers, String body) {
+        responses.add("HTTP/1.1 " + status + " Scripted\r\n" + headers + "Content-Length: " + body.length()
+                + "\r\nConnection: close\r\n\r\n" + body);
     }
 
     boolean hasMadeAllFaults() {
@@ -77,7 +85,8 @@ final class FaultyProxy implements AutoCloseable {
             Matcher length = LENGTH.matcher(head);
             byte[] body = in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0);
             Fault fault = Objects.requireNonNullElse(faults.poll(), Fault.NONE);
-            out.write(answer(fault, head, body));
+            String scripted = responses.poll();
+            out.write(scripted == null ? answer(fault, head, body) : bytes(scripted));
             if (fault == Fault.STALL || fault == Fault.STALL_IN_ANSWER) {
                 in.transferTo(OutputStream.nullOutputStream());
             }

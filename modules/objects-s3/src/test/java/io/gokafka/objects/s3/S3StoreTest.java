@@ -168,7 +168,7 @@ final class S3StoreTest extends ObjectStoreContract {
     void anUploadWithAFlippedBitIsNotStored() throws Exception {
         try (FaultyProxy proxy = newProxy();
                 ObjectStore store = behind(proxy)) {
-            proxy.next(Fault.FLIP_REQUEST);
+            proxy.next(Fault.FLIP_REQUEST, Fault.FLIP_REQUEST, Fault.FLIP_REQUEST);
             assertTrue(assertThrows(ObjectStoreException.class, () -> store.put("k", CONTENT))
                     .mayPass());
             assertEquals(Optional.empty(), store.read("k", 0, 100));
