@@ -198,6 +198,26 @@ final class BackupIT {
         }
     }
 
+    @Test
+    @Tag("ci")
+    void theNextBackupReplacesACorruptObjectWithoutBeingTold() throws Exception {
+        Path store = Files.createDirectory(folder.resolve("store"));
+        try (TestCluster cluster = oneBroker("one", "object-store=" + store.toUri());
+                GokafkaClient client = cluster.connect()) {
+            cluster.run("topics", "create", "orders", "--partitions", "1");
+            Kafka.of(cluster).fill("orders", 0, 100);
+            cluster.run("backups", "create");
+            Path damaged = objects(store).getFirst();
+            Files.write(damaged, new byte[(int) Files.size(damaged)]);
+
+            cluster.run("backups", "create");
+            cluster.run("backups", "verify", "latest");
+
+            cluster.run("backups", "create");
+            assertEquals(0, client.backups().list("").backups().getLast().uploadedBytes());
+        }
+    }
+
     private static List<Path> objects(Path store) throws IOException {
         try (Stream<Path> files = Files.walk(store.resolve("logs"))) {
             return files.filter(Files::isRegularFile).sorted().toList();

@@ -43,6 +43,7 @@ public final class BackupJob {
     private final ReentrantLock busy = new ReentrantLock(true);
 
     private volatile @Nullable BackupRun running;
+    private volatile Scrubber scrubber;
 
     /** What a failed backup of this leader has uploaded. This state is newer than the note in the store. */
     private @Nullable StoredLogs unfinished;
@@ -55,6 +56,7 @@ public final class BackupJob {
         this.schedule = schedule;
         this.tieredDeletion = new TieredDeletion(parts, schedule);
         this.cleanup = new Cleanup(parts, schedule);
+        this.scrubber = new Scrubber(parts, -1);
     }
 
     /** How far the running backup is. */
@@ -62,12 +64,13 @@ public final class BackupJob {
         return Optional.ofNullable(running).map(BackupRun::progress);
     }
 
-    /** What keeps the cleanup from its work. */
+    /** What keeps the cleanup from its work, and whether the newest backup is damaged. */
     public List<String> warnings() {
-        return cleanup.warnings();
+        return Stream.concat(cleanup.warnings().stream(), scrubber.warnings().stream())
+                .toList();
     }
 
-    /** Makes a backup if one is due. */
+    /** Makes a backup if one is due, and otherwise scrubs the newest one. */
     public void pass() throws InterruptedException {
         long term = cluster.term();
         if (!cluster.leads() || !cluster.image().level().includes(FeatureLevel.BACKUPS)) {
@@ -75,10 +78,16 @@ public final class BackupJob {
             return;
         }
         cleanup.leadsIn(term);
+        if (scrubber.term() != term) {
+            scrubber = new Scrubber(parts, term);
+        }
         BackupsSet made = BackupsImage.of(cluster.image()).made();
         boolean waitsForClock = BrokerClock.of(parts.clock()).reachedMillis() == BrokerClock.UNKNOWN
                 && made.askedTicket() <= made.answeredTicket();
         if (waitsForClock || !schedule.isDue(made, parts.clock().millis())) {
+            if (made.last().isPresent() && parts.archives().hasOwn()) {
+                scrubber.pass();
+            }
             return;
         }
         busy.lockInterruptibly();
@@ -114,6 +123,7 @@ public final class BackupJob {
         } finally {
             running = null;
         }
+        scrubber.backedUp();
         Backup backup = point.summary();
         if (backup.isPartial()) {
             notePartial(point, made);
@@ -147,6 +157,9 @@ public final class BackupJob {
         parts.guard().requireMayBackUp();
         Predecessor before = Predecessor.in(archive, parts.clock().millis());
         boolean isFull = made.fullTicket() > made.goodTicket();
+        if (!isFull) {
+            scrubber.step(before.logs());
+        }
         boolean hasLists = cluster.image().level().includes(FeatureLevel.STORES);
         Optional<Unfinished> resumed = (unfinished == null ? archive.unfinished() : Optional.of(unfinished.now()))
                 .filter(each -> each.after().equals(before.id()) && each.fullTicket() == made.fullTicket());

@@ -82,6 +82,7 @@ final class BackupRun {
         if (uploads.terms().audits()) {
             uploads.stored().forgetMissing();
         }
+        uploads.stored().forgetDamaged();
         long movedAt = System.nanoTime();
         Duration pause = FIRST_PAUSE;
         for (int attempts = 1; ; attempts++) {

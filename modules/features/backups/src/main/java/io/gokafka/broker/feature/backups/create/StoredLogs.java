@@ -63,12 +63,27 @@ final class StoredLogs {
     /** Forgets each log's own objects from the first object that the store lacks. */
     void forgetMissing() throws InterruptedException {
         for (LogObject lost : archive.tree().missing(logs.values().stream().flatMap(log -> log.own().stream()))) {
-            setOwn(
-                    lost.partition(),
-                    archive.tree().within(of(lost.partition()).own(), 0, lost.from()).stream()
-                            .filter(each -> each.end() <= lost.from())
-                            .toList());
+            forgetFrom(lost);
         }
+    }
+
+    /** Forgets each log's own objects from the first one that the {@link Scrubber} has found damaged. */
+    void forgetDamaged() throws InterruptedException {
+        for (LogObject damaged : archive.damaged()) {
+            if (archive.tree()
+                    .within(of(damaged.partition()).own(), damaged.from(), damaged.end())
+                    .contains(damaged)) {
+                forgetFrom(damaged);
+            }
+        }
+    }
+
+    private void forgetFrom(LogObject lost) throws InterruptedException {
+        setOwn(
+                lost.partition(),
+                archive.tree().within(of(lost.partition()).own(), 0, lost.from()).stream()
+                        .filter(each -> each.end() <= lost.from())
+                        .toList());
     }
 
     /** Counts an upload, and writes a note if a note is due. */

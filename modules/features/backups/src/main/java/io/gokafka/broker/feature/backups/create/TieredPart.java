@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <p>Threading: safe for use by several threads, with one thread for a log; blocks.
  */
 final class TieredPart {
-    private static final int MAX_DAMAGED = 1_000;
+    static final int MAX_DAMAGED = 1_000;
 
     private final Archives archives;
     private final Archive archive;
@@ -40,7 +40,7 @@ final class TieredPart {
         this.terms = terms;
     }
 
-    /** The listed objects that this or an earlier full backup could not read, and that are not mended. */
+    /** The listed objects that a full backup or the {@link Scrubber} could not read, and that are still unreadable. */
     List<LogObject> damaged(Map<PartitionKey, PinLogs.Noted> logs) throws InterruptedException {
         Set<LogObject> known = archive.damaged();
         Set<LogObject> kept = new LinkedHashSet<>();
@@ -56,8 +56,10 @@ final class TieredPart {
             if (entries.contains(object)) {
                 listed.add(object);
             }
-            // Without entries, the backup has read those offsets from the disk.
-            if (entries.contains(object) || entries.isEmpty()) {
+            // Without entries, the backup has read those offsets from the disk, but the next one lists a tiered object
+            // again.
+            if (entries.contains(object)
+                    || (entries.isEmpty() && object.tiered().isPresent())) {
                 kept.add(object);
             }
         }

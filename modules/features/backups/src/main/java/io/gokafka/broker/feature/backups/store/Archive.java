@@ -143,7 +143,7 @@ public final class Archive implements AutoCloseable {
         store.put(TOPICS, PointCodec.encode(topics));
     }
 
-    /** The tiered objects that backups have found damaged. A listing does not show damage. */
+    /** The objects that backups or scrubbing have found damaged. A listing does not show damage. */
     public Set<LogObject> damaged() throws InterruptedException {
         return find(DAMAGED, limits.maxPointBytes(), LogCodec::decodeLoose).orElse(Set.of());
     }
