@@ -167,6 +167,10 @@ const scenarios = {
     await use('button', 'Load');
     await see('3 records · 1 aborted');
     await see('1700000000000');
+    await see('The file omits 1 uncommitted record');
+    const [download] = await Promise.all([page.waitForEvent('download'), use('button', 'Download as JSON Lines')]);
+    const saved = require('fs').readFileSync(await download.path(), 'utf8');
+    assert.deepEqual(saved.trim().split('\n').map(line => JSON.parse(line).offset), [2, 3]);
     await use('button', 'Offset 0 of partition 0');
     await see('belongs to an aborted transaction');
     assert.doesNotMatch(await page.innerText('main'), /Resend|not decoded/);

@@ -32,9 +32,13 @@ export async function jsonLine(topic, listed) {
   return `${JSON.stringify({ topic, partition, offset, timestamp }).slice(0, -1)},${field('key', key)},${field('value', value)},"headers":[${named}]}`;
 }
 
+/** Whether a read_committed consumer gets the record. */
+export const isCommitted = record => !record.transaction || record.transaction === 'committed';
+
+/** A line does not carry its transaction, so loading any other record would commit it. */
 export async function download(topic, records) {
   const lines = [];
-  for (const record of records) lines.push(await jsonLine(topic, record), '\n');
+  for (const record of records.filter(isCommitted)) lines.push(await jsonLine(topic, record), '\n');
   const href = URL.createObjectURL(new Blob(lines, { type: 'application/x-ndjson' }));
   Object.assign(document.createElement('a'), { href, download: `${topic}.jsonl` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
@@ -44,8 +48,10 @@ const isDecoded = record => !!(record.key?.decoded || record.value?.decoded);
 
 const formatFlags = ({ keyFormat, valueFormat }) => ({ 'key-format': keyFormat, 'value-format': valueFormat });
 
+const isolationFor = records => !records.every(isCommitted) && 'read_uncommitted';
+
 export const recordCommand = (session, topic, record) =>
-  command(session, 'consume', { topic, partition: record.partition, from: record.offset, 'max-messages': 1, decode: isDecoded(record), ...formatFlags(formatsOf(record)) });
+  command(session, 'consume', { topic, partition: record.partition, from: record.offset, 'max-messages': 1, isolation: isolationFor([record]), decode: isDecoded(record), ...formatFlags(formatsOf(record)) });
 
 /** The command names the offsets that the page has passed, so it gives the same records later too. */
 export function pageCommand(session, topic, query, { low, high, records }) {
@@ -61,7 +67,7 @@ export function pageCommand(session, topic, query, { low, high, records }) {
     regex: !!(query.search && query.regex),
     in: query.search && query.in,
     filter: query.filter,
-    isolation: query.committed && 'read_committed',
+    isolation: isolationFor(records),
     follow: !!query.live,
     decode: isSearch(query) || !!query.live || records.some(isDecoded),
     ...formatFlags({ keyFormat: guessed('key'), valueFormat: guessed('value'), ...query }),

@@ -5,7 +5,7 @@ import { count, localTime, plural, sentence, span } from '../format.js';
 import { Check, CopyCommand, Field, valuesOf } from '../forms.js';
 import { Problem } from '../ui.js';
 import { FORMATS } from './content.js';
-import { download, pageCommand } from './export.js';
+import { download, isCommitted, pageCommand } from './export.js';
 import { GroupPosition } from './position.js';
 import { Records } from './record.js';
 import { isSearch, useScan } from './scan.js';
@@ -136,8 +136,9 @@ function Pages({ query, busy, low, high, older, newer, stop, onGo }) {
 
 function Download({ topic, records }) {
   const [error, setError] = useState();
+  const omitted = records.length - records.filter(isCommitted).length;
   return html`
     <button onClick=${() => download(topic, records).then(() => setError(), setError)}>Download as JSON Lines</button>
-    ${aborted(records) > 0 && html`<small>The file includes aborted records. Select "Committed only" to exclude them.</small>`}
+    ${omitted > 0 && html`<small>The file omits ${plural(omitted, 'uncommitted record')}.</small>`}
     <${Problem} error=${error} />`;
 }
