@@ -150,10 +150,11 @@ public final class DailyWorkIT {
             producer.abortTransaction();
         }
 
-        assertEquals("-101\n-50\n-20\n-10\n", run("consume", topic, "--last", "4", "--isolation", "read_committed"));
+        assertEquals("-101\n-50\n-20\n-10\n", run("consume", topic, "--last", "4"));
         assertEquals("-450\n-10\n", run("consume", topic, "1", "--last", "2"));
         assertEquals("-299\n", run("consume", topic, "--last", "5", "--search", "-299"));
-        assertEquals(206, run("consume", topic, "--last", "1000").lines().count());
+        assertEquals(205, run("consume", topic, "--last", "1000").lines().count());
+        assertEquals("-20\naborted\n", run("consume", topic, "2", "--isolation", "read_uncommitted"));
         assertEquals(
                 List.of("-300", "-450"),
                 run("consume", topic, "--from", asInConsole(-450), "--until", asInConsole(-299))

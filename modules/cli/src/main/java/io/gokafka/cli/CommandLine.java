@@ -80,9 +80,12 @@ final class CommandLine {
         StopSignal stop = new StopSignal();
         try {
             Terminal seen = common.debug() ? terminal.with("GOKAFKA_DEBUG", "1") : terminal;
-            ExitCode code = command.run(new Invocation(seen, plain, connector, stop));
+            Invocation invocation = new Invocation(seen, plain, connector, stop);
+            ExitCode code = command.run(invocation);
             terminal.out().flush();
-            return code;
+            return code == ExitCode.OK && invocation.isIncomplete().get() && command.isForScripts()
+                    ? ExitCode.FAILED
+                    : code;
         } finally {
             stop.finished();
         }

@@ -160,8 +160,9 @@ class AdminCommandsTest {
                 .answering(RemoveBroker.class, _ -> new RemoveBroker.Result());
 
         assertTrue(run("brokers", "list").contains("node2        2  yes    yes      observer"), run("brokers", "list"));
-        assertTrue(run("brokers", "list", "--output", "json")
-                .contains("{\"id\":\"node2\",\"number\":2,\"alive\":true,\"leaving\":true,"));
+        Shell.Result json = new Shell(cluster).run("brokers", "list", "--output", "json");
+        assertTrue(json.out().contains("{\"id\":\"node2\",\"number\":2,\"alive\":true,\"leaving\":true,"));
+        assertEquals(1, json.code(), "node2 has not reported its feature level");
         assertEquals("canceled the removal of broker node2\n", run("brokers", "remove", "node2", "--cancel"));
         assertEquals(List.of(new RemoveBroker(node2, true)), cluster.asked(RemoveBroker.class));
     }

@@ -42,21 +42,22 @@ final class WithoutMajorityTest {
     }
 
     @Test
-    void aListSaysThatItMayBeOldAndKeepsItsOutput() {
+    void aListSaysThatItMayBeOldAndFailsOnlyForScripts() {
         Shell.Result result = new Shell(cluster).run("topics", "list", "--output", "json");
         Shell.Result healthy = new Shell(new FakeCluster().withTopic("t", 1)).run("topics", "list");
 
-        assertEquals(0, result.code());
+        assertEquals(1, result.code());
+        assertEquals(0, new Shell(cluster).run("topics", "list").code());
         assertTrue(result.out().startsWith("[{") && result.out().strip().endsWith("}]"), result.out());
         assertTrue(result.err().contains("may be stale; down or unreachable: node2, node3"), result.err());
         assertEquals("", healthy.err());
     }
 
     @Test
-    void anExportSaysThatItMayBeOld() {
+    void anExportThatMayBeOldFails() {
         Shell.Result result = new Shell(cluster).run("export", "--only", "topics");
 
-        assertEquals(0, result.code());
+        assertEquals(1, result.code());
         assertTrue(result.err().contains("may be stale"), result.err());
     }
 

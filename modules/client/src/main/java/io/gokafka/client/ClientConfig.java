@@ -85,6 +85,15 @@ public record ClientConfig(
         return KafkaProperties.read(properties).bootstrapServers();
     }
 
+    /**
+     * The URL that {@link #withSecurityOf} would request a token from; empty if the file does not log in with OAuth. Contacts no server.
+     *
+     * @throws ConfigException when the file cannot be read
+     */
+    public static Optional<String> tokenEndpointOf(Path properties) {
+        return KafkaProperties.read(properties).tokenEndpoint();
+    }
+
     /** With other brokers to ask first; at least one. */
     public ClientConfig withBootstrapServers(List<HostPort> servers) {
         return new ClientConfig(servers, clientId, requestTimeout, operationTimeout, minBackoff, maxBackoff, security);

@@ -122,11 +122,20 @@ record KafkaProperties(Path file, Properties values) {
                         .orElse(own)));
     }
 
-    private ClientSecurity withLogin(ClientSecurity tls) {
-        if (!unquoted("sasl.mechanism")
+    Optional<String> tokenEndpoint() {
+        boolean logsIn = unquoted("security.protocol").orElse("").equalsIgnoreCase("SASL_SSL");
+        return logsIn && usesOauth() ? unquoted(TokenEndpoint.URL) : Optional.empty();
+    }
+
+    private boolean usesOauth() {
+        return unquoted("sasl.mechanism")
                 .or(() -> unquoted("sasl.mechanisms"))
                 .orElse("")
-                .equals("OAUTHBEARER")) {
+                .equals("OAUTHBEARER");
+    }
+
+    private ClientSecurity withLogin(ClientSecurity tls) {
+        if (!usesOauth()) {
             return tls.withPassword(login("username"), login("password"));
         }
         String place = unquoted(TokenEndpoint.URL)

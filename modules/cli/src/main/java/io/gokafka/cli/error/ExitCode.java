@@ -3,7 +3,7 @@ package io.gokafka.cli.error;
 /** How the process ends; part of the public interface, and documented in {@code docs/reference/cli.md}. */
 public enum ExitCode {
     OK(0, "success"),
-    FAILED(1, "the operation failed, or a broker stopped because of an error"),
+    FAILED(1, "the operation failed, JSON output or an export is incomplete, or a broker stopped because of an error"),
     USAGE(2, "invalid command line or configuration; nothing was attempted"),
     UNREACHABLE(3, "no broker responded in time, a new broker found no cluster, or a broker ran out of memory"),
     DRIFT(4, "the cluster differs from the file (with 'apply --detailed-exit-code')"),

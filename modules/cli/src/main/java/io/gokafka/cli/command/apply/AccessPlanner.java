@@ -145,6 +145,9 @@ record AccessPlanner(PlanContext context) {
         return user.passwordFile()
                 .filter(_ -> !exists || context.options().setsPasswords())
                 .map(file -> {
+                    if (!context.options().onlyShows()) {
+                        context.connection().checkMaySend(context.client(), "the credentials of user " + user.name());
+                    }
                     String password = Step.checked(user.place(), () -> read(file));
                     ValueSlips.quotes(password)
                             .ifPresent(advice -> context.remarks().warn(file + ": " + advice));

@@ -80,7 +80,7 @@ public final class ApplyCommand extends ClientCommand {
     private ExitCode apply(Manifest manifest, Invocation invocation) throws InterruptedException {
         Remarks remarks = new Remarks(text -> invocation.err().println("warning: " + Texts.printable(text)));
         try (GokafkaClient client = connection.connect(invocation, USUAL_TIMEOUT)) {
-            List<Step> steps = new Planner(client, options, remarks)
+            List<Step> steps = new Planner(client, connection, options, remarks)
                     .plan(
                             manifest,
                             options.onlyShows()

@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
 @Declaration(
         summary = "export topics, queues, users, ACLs and quotas as YAML",
         examples = {"gokafka export > cluster.yaml", "gokafka export --only topics,queues"},
-        details = "The output contains no secrets, and can be passed to [`apply`](#apply).")
+        details = """
+                The output contains no secrets, and can be passed to [`apply`](#apply). Exits with 1 if there is no
+                metadata leader, because the output may then be stale.
+                """)
 public final class ExportCommand implements Command {
     private static final List<String> PARTS = List.of("topics", "queues", "users", "quotas", "limits");
     private static final Place NO_FILE = new Place("the cluster", 0);
@@ -77,6 +80,11 @@ public final class ExportCommand implements Command {
             invocation.out().text(ManifestWriter.write(manifest));
         }
         return ExitCode.OK;
+    }
+
+    @Override
+    public boolean isForScripts() {
+        return true;
     }
 
     /** A script must not take a part of the cluster for the whole cluster. */

@@ -4,6 +4,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.shared.ClientAccess;
+import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.manifest.Place;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The cluster, the flags and the rules that the planners of all sections share. Safe for use by several threads. */
-record PlanContext(LiveState live, ApplyOptions options, Remarks remarks) {
+record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions options, Remarks remarks) {
     GokafkaClient client() {
         return live.client();
     }

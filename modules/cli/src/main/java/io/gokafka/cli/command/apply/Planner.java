@@ -5,6 +5,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.admin.SettingValues;
+import io.gokafka.cli.command.shared.ConnectionOptions;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.Manifest;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Plans a whole file, and changes nothing. Throws {@link CliException} for the first part that the cluster would refuse. */
-record Planner(GokafkaClient client, ApplyOptions options, Remarks remarks) {
+record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions options, Remarks remarks) {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
     /** The steps in their order. Waits up to {@code timeout} for the brokers that new topics need. */
@@ -36,7 +37,7 @@ record Planner(GokafkaClient client, ApplyOptions options, Remarks remarks) {
                 .max()
                 .orElse(1);
         awaitBrokers(replicas, timeout);
-        PlanContext context = new PlanContext(live, options, remarks);
+        PlanContext context = new PlanContext(live, connection, options, remarks);
         LimitPlanner.Steps limits = new LimitPlanner(context).plan(manifest);
         List<Step> steps = Stream.of(
                         limits.first(),

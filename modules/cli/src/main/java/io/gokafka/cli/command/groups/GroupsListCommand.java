@@ -58,9 +58,7 @@ public final class GroupsListCommand extends ClientCommand {
                 groups,
                 group -> new Row(group, System.nanoTime() - deadline < 0 ? reader.total(group) : OptionalLong.empty()));
         if (System.nanoTime() - deadline >= 0) {
-            invocation
-                    .err()
-                    .println("warning: timed out fetching lag for some groups; increase --timeout or pass --no-lag");
+            invocation.warnIncomplete("timed out fetching lag for some groups; increase --timeout or pass --no-lag");
         }
         outages.unanswered("group", reader.incomplete());
         return rows;

@@ -66,6 +66,7 @@ public final class LinksAlterCommand implements Command {
             throw CliException.usage("nothing to change; specify a flag such as --rate, --topics or --from");
         }
         try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
+            source.ifPresent(contact -> SourceSecrets.check(contact, connection, client));
             Optional<LinkScope> scope = changesScope
                     ? Optional.of(
                             link.scope(switchedOff(client.links().describe(name).scope())))

@@ -39,6 +39,7 @@ public final class LinksCheckCommand implements Command {
         invocation.plain().end();
         SourceContact source = link.requiredSource();
         try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
+            SourceSecrets.check(source, connection, client);
             CheckLink.Result plan = client.links().check(source, link.scope(LinkScope.ofTopics("*")));
             output.showLine(invocation.out(), LinkViews.plan(plan), json -> LinkViews.json(json, plan));
             return plan.obstacles().isEmpty() ? ExitCode.OK : ExitCode.FAILED;

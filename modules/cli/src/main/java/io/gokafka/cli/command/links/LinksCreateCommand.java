@@ -45,6 +45,7 @@ public final class LinksCreateCommand implements Command {
         SourceContact source = link.requiredSource();
         long limit = LinkOptions.rate(rate);
         try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
+            SourceSecrets.check(source, connection, client);
             Optional<CheckLink.Result> plan =
                     client.links().create(name, source, link.scope(LinkScope.ofTopics("*")), limit);
             output.showLine(

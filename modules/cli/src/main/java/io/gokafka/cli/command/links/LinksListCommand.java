@@ -1,26 +1,17 @@
 package io.gokafka.cli.command.links;
 
-import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.LinkSummary;
-import io.gokafka.cli.command.shared.Command;
-import io.gokafka.cli.command.shared.ConnectionOptions;
+import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
-import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 
 @Declaration(summary = "list links with their lag and throughput", examples = "gokafka links list")
-public final class LinksListCommand implements Command {
-    @ParametersDelegate
-    private final ConnectionOptions connection = new ConnectionOptions();
-
-    @ParametersDelegate
-    private final OutputOptions output = new OutputOptions();
-
+public final class LinksListCommand extends ClientCommand {
     @Override
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();

@@ -42,16 +42,16 @@ import org.jspecify.annotations.Nullable;
                 - `--from OFFSET` requires a single partition. TIME is `2025-06-01T12:00:00Z`, a local time such as
                   `2025-06-01` or `'2025-06-01 14:00:00.123'`, or a relative time such as `-1h`, `-30m` or `-7d`.
                 - `--until` also filters out records older than a `--from` time. Because timestamps can be out of
-                  order, reading a partition stops only after 1,000 consecutive later records. It cannot be used with
-                  `--follow` or a group.
+                  order, it reads each partition to its end, unless you pass `--assume-ordered`. It cannot be used
+                  with `--follow` or a group.
                 - `--last` prints up to 100,000 records and 128 MiB, oldest first. With a search, it returns the newest
                   matches. It cannot be used with `--from`, `--until` or a group.
                 - With `--queue`, `--from` (default `beginning`, or the group's own `share.auto.offset.reset`) applies
                   to partitions that the group has not consumed yet, provided it has no members. Without `--follow`,
                   [the worker](docs/guides/queues.md) stops when no records are waiting or in flight, or after 10 s
                   without a record. Releasing a record uses up one of its delivery attempts.
-                - `--isolation read_committed` skips aborted [transactions](docs/guides/transactions.md) and stops at
-                  an open one.
+                - By default, the command skips aborted [transactions](docs/guides/transactions.md). If one stays open
+                  for 2 s, it stops there with a warning, and JSON output without a group exits with 1.
                 - `--offsets` replaces the partition and `--from`.
                 - `--search` and [`--filter`](docs/guides/console.md#filters) match against the decoded record. They
                   cannot be used with `--group`.
@@ -98,6 +98,13 @@ public final class ConsumeCommand extends ClientCommand {
     private @Nullable String until;
 
     @Parameter(
+            names = "--assume-ordered",
+            order = 4,
+            description =
+                    "With --until, stop reading a partition at its first later record; faster, but misses records whose timestamps are out of order")
+    private boolean assumesOrder;
+
+    @Parameter(
             names = "--last",
             order = 4,
             placeholder = "N",
@@ -124,9 +131,10 @@ public final class ConsumeCommand extends ClientCommand {
     @Parameter(
             names = "--isolation",
             order = 8,
-            placeholder = "read_uncommitted|read_committed",
-            description = "read_committed returns only committed and non-transactional records (default: all records)")
-    private Isolation isolation = Isolation.READ_UNCOMMITTED;
+            placeholder = "read_committed|read_uncommitted",
+            description =
+                    "read_uncommitted also returns records from open and aborted transactions (default read_committed)")
+    private @Nullable Isolation isolation;
 
     @ParametersDelegate
     private final DecodeOptions decoding = new DecodeOptions();
@@ -144,7 +152,7 @@ public final class ConsumeCommand extends ClientCommand {
         Optional<StartPosition> start =
                 Optional.ofNullable(from).map(text -> PositionFlags.parse(invocation, "--from", text));
         Optional<TimeRange> times = Optional.ofNullable(until)
-                .map(text -> TimeRange.of(start, PositionFlags.parse(invocation, "--until", text)));
+                .map(text -> TimeRange.of(start, PositionFlags.parse(invocation, "--until", text), assumesOrder));
         checkTogether(start);
         checkQueue(target, start);
         LateClient late = new LateClient(connection, invocation, Duration.ofSeconds(30));
@@ -167,7 +175,7 @@ public final class ConsumeCommand extends ClientCommand {
                                 start,
                                 group != null,
                                 follow,
-                                isolation,
+                                isolation(),
                                 ranges,
                                 wanted,
                                 Optional.ofNullable(last),
@@ -185,7 +193,7 @@ public final class ConsumeCommand extends ClientCommand {
             Reading reading = new Reading(client, consumer, sink, plan);
             reading.begin(); // until then there is nothing to write out or to commit when it is stopped
             invocation.stop().onStop(reading::stop, Duration.ofSeconds(5));
-            reading.run();
+            reading.run(invocation);
         }
     }
 
@@ -195,10 +203,7 @@ public final class ConsumeCommand extends ClientCommand {
         queue.exclude(
                 filter.isSet(), "--offsets, --search or --filter", "a worker must process every record it receives");
         queue.exclude(target.partition().isPresent(), "a partition", "the group assigns the partitions");
-        queue.exclude(
-                isolation != Isolation.READ_UNCOMMITTED,
-                "--isolation",
-                "set share.isolation.level with 'gokafka groups alter'");
+        queue.exclude(isolation != null, "--isolation", "set share.isolation.level with 'gokafka groups alter'");
         queue.exclude(
                 start.filter(StartPosition.AtOffset.class::isInstance).isPresent(),
                 "--from OFFSET",
@@ -223,6 +228,9 @@ public final class ConsumeCommand extends ClientCommand {
             throw CliException.usage(
                     "--last counts from the end of the topic, so it cannot be used with --from or --until");
         }
+        if (assumesOrder && until == null) {
+            throw CliException.usage("--assume-ordered requires --until");
+        }
         if (until != null && follow) {
             throw CliException.usage("--until and --follow are mutually exclusive");
         }
@@ -243,6 +251,16 @@ public final class ConsumeCommand extends ClientCommand {
             throw CliException.usage(
                     "--format and --output json are mutually exclusive; JSON output includes all fields");
         }
+    }
+
+    /** Printed records lose their transaction, so a copy of an aborted one would be committed. */
+    private Isolation isolation() {
+        return isolation == null ? Isolation.READ_COMMITTED : isolation;
+    }
+
+    @Override
+    public boolean isForScripts() {
+        return isJson();
     }
 
     /** Also by {@code --format json}, as other tools have it. */
@@ -273,7 +291,7 @@ public final class ConsumeCommand extends ClientCommand {
         ConsumerConfig config = ConsumerConfig.defaults()
                 .withAutoCommit(false)
                 .withMaxPollRecords(POLL_RECORDS)
-                .withIsolation(isolation)
+                .withIsolation(isolation())
                 .withStartFrom(atEnd ? StartFrom.LATEST : StartFrom.EARLIEST);
         return group == null ? config : config.withGroup(group);
     }

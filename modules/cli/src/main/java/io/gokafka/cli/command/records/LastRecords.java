@@ -1,10 +1,12 @@
 package io.gokafka.cli.command.records;
 
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.Consumer;
 import io.gokafka.client.ConsumerRecord;
+import io.gokafka.client.Topics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -27,9 +29,6 @@ final class LastRecords {
     private static final int RECORD_OVERHEAD = 150;
     private static final int LARGEST_WINDOW = 100_000;
 
-    /** Timestamps need not be in order, so a partition ends only after so many records in a row are too old. */
-    private static final int TOO_OLD_IN_A_ROW = 100;
-
     private static final Duration POLL = Duration.ofMillis(50);
 
     private static final Comparator<ConsumerRecord> BY_TIME = Comparator.comparingLong(ConsumerRecord::timestamp)
@@ -38,11 +37,10 @@ final class LastRecords {
 
     /** The unread offsets of a partition, and the wanted records of the window that is being read. */
     private static final class Rest {
-        final long start;
         final Deque<ConsumerRecord> window = new ArrayDeque<>();
+        long start;
         long end;
         int taken;
-        int tooOld;
 
         Rest(long start, long end) {
             this.start = start;
@@ -50,6 +48,7 @@ final class LastRecords {
         }
     }
 
+    private final Topics topics;
     private final Consumer consumer;
     private final int count;
     private final Predicate<ConsumerRecord> isWanted;
@@ -57,7 +56,8 @@ final class LastRecords {
     private final PriorityQueue<ConsumerRecord> newest = new PriorityQueue<>(BY_TIME);
     private long bytes;
 
-    LastRecords(Consumer consumer, int count, Predicate<ConsumerRecord> isWanted) {
+    LastRecords(Topics topics, Consumer consumer, int count, Predicate<ConsumerRecord> isWanted) {
+        this.topics = topics;
         this.consumer = consumer;
         this.count = count;
         this.isWanted = isWanted;
@@ -79,8 +79,8 @@ final class LastRecords {
                 keepNewest(rest);
                 rest.end -= size;
             }
-            rests.values()
-                    .removeIf(rest -> rest.taken == count || rest.tooOld >= TOO_OLD_IN_A_ROW || rest.end <= rest.start);
+            rests.values().removeIf(this::isDone);
+            skipOlder();
         }
         Map<Integer, Deque<ConsumerRecord>> byPartition = newest.stream()
                 .sorted(Comparator.comparingLong(ConsumerRecord::offset))
@@ -90,6 +90,20 @@ final class LastRecords {
                 .map(turn -> Objects.requireNonNull(byPartition.get(turn.partition()))
                         .removeFirst())
                 .toList();
+    }
+
+    private boolean isDone(Rest rest) {
+        return rest.taken == count || rest.end <= rest.start;
+    }
+
+    /** Timestamps need not be in order, but the broker knows the offset before which all are too old to make the list. */
+    private void skipOlder() {
+        long oldest = newest.size() == count ? newest.element().timestamp() : 0;
+        if (oldest > 0) {
+            rests.forEach((partition, rest) ->
+                    rest.start = Math.max(rest.start, topics.offset(partition, new ListOffsets.Query.AtTime(oldest))));
+            rests.values().removeIf(this::isDone);
+        }
     }
 
     private void readWindows(int size) {
@@ -132,9 +146,7 @@ final class LastRecords {
             rest.taken++;
             newest.add(record);
             if (newest.size() > count) {
-                ConsumerRecord dropped = newest.remove();
-                bytes -= sizeOf(dropped);
-                rest.tooOld = BY_TIME.compare(dropped, record) == 0 ? rest.tooOld + 1 : 0;
+                bytes -= sizeOf(newest.remove());
             }
         }
     }

@@ -5,6 +5,8 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.cli.command.shared.Invocation;
+import io.gokafka.cli.command.shared.PartitionEnds;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.text.StartPosition;
@@ -12,14 +14,17 @@ import io.gokafka.client.Consumer;
 import io.gokafka.client.ConsumerRecord;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads records and hands them on, until the end that was there at the start, or until it is told to stop. For one thread. */
 final class Reading {
@@ -34,8 +39,10 @@ final class Reading {
     private final Plan plan;
     private final GroupCommits commits;
     private final Map<TopicPartition, Long> ends = new HashMap<>();
-    private final Map<TopicPartition, Long> latestOffsets = new HashMap<>();
+    private final PartitionEnds partitionEnds;
+    private final List<PartitionEnds.End> blocked = new ArrayList<>();
     private final Set<TopicPartition> finished = new HashSet<>();
+    private List<TopicPartition> wanted = List.of();
     private long assignedAt = System.nanoTime();
     private volatile boolean stopped;
 
@@ -68,6 +75,7 @@ final class Reading {
         this.consumer = consumer;
         this.sink = sink;
         this.plan = plan;
+        partitionEnds = new PartitionEnds(client.topics(), plan.isolation());
         commits = new GroupCommits(consumer, plan.inGroup(), sink::flush);
     }
 
@@ -77,12 +85,29 @@ final class Reading {
         consumer.wakeup();
     }
 
-    void run() {
-        if (!plan.follow()) {
-            sink.estimateBy(() -> consumer.assignment().stream()
-                    .mapToLong(p -> Math.max(0, end(p) - consumer.position(p)))
-                    .sum());
+    /** Warns if an open transaction hides records that were asked for. */
+    void run(Invocation invocation) {
+        java.util.function.Consumer<String> note = text -> invocation.err().println("warning: " + text);
+        if (plan.follow()) {
+            Thread watcher = Thread.startVirtualThread(() -> partitionEnds.watch(wanted, note));
+            try {
+                read();
+            } finally {
+                watcher.interrupt();
+            }
+            return;
         }
+        sink.estimateBy(() -> consumer.assignment().stream()
+                .mapToLong(p -> Math.max(0, end(p) - consumer.position(p)))
+                .sum());
+        read();
+        if (!stopped && !sink.isFull()) {
+            // A group's next run continues where this one stopped, so it misses nothing.
+            PartitionEnds.explain(blocked).ifPresent(plan.inGroup() ? note : invocation::warnIncomplete);
+        }
+    }
+
+    private void read() {
         while (!stopped && !sink.isFull() && (plan.follow() || !atEnd())) {
             List<ConsumerRecord> records = consumer.poll(POLL);
             commits.noteStarts(records);
@@ -100,21 +125,22 @@ final class Reading {
     /** To be called first. Waits for the cluster, and cannot be stopped. */
     void begin() {
         Metadata.Topic topic = client.topics().describe(plan.target().topic()); // fails if there is none
-        if (plan.inGroup() && plan.target().partition().isEmpty()) {
-            consumer.subscribe(List.of(topic.name()), commits);
-            return;
-        }
         if (!plan.ranges().isEmpty()) {
             beginRanges(topic);
             return;
         }
         List<TopicPartition> partitions = partitions(topic);
+        wanted = partitions;
+        if (plan.inGroup() && plan.target().partition().isEmpty()) {
+            consumer.subscribe(List.of(topic.name()), commits);
+            return;
+        }
+        if (!plan.follow() || plan.last().isPresent()) {
+            findEnds(partitions);
+        }
         if (plan.last().isPresent()) {
             writeLast(partitions, plan.last().get());
             return;
-        }
-        if (!plan.follow()) {
-            partitions.forEach(this::end);
         }
         consumer.assign(partitions);
 
@@ -125,7 +151,7 @@ final class Reading {
 
     /** Leaves the consumer at the ends, where {@code --follow} goes on. */
     private void writeLast(List<TopicPartition> partitions, int count) {
-        LastRecords last = new LastRecords(consumer, count, this::isPrinted);
+        LastRecords last = new LastRecords(client.topics(), consumer, count, this::isPrinted);
         partitions.forEach(p -> last.add(p, client.topics().offset(p, new ListOffsets.Query.Earliest()), end(p)));
         last.read().stream().takeWhile(_ -> !sink.isFull()).forEach(sink::write);
         sink.flush();
@@ -146,11 +172,12 @@ final class Reading {
             }
             ranges.put(new TopicPartition(topic.name(), range.partition()), range);
         }
-        consumer.assign(ranges.keySet());
-        ranges.forEach((partition, range) -> {
-            ends.put(partition, Math.min(end(partition) - 1, range.last().orElse(Long.MAX_VALUE)) + 1);
-            seekTo(List.of(partition), range.first());
-        });
+        wanted = List.copyOf(ranges.keySet());
+        if (!plan.follow()) {
+            findEnds(wanted);
+        }
+        consumer.assign(wanted);
+        ranges.forEach((partition, range) -> seekTo(List.of(partition), range.first()));
     }
 
     private List<TopicPartition> partitions(Metadata.Topic topic) {
@@ -191,21 +218,13 @@ final class Reading {
     }
 
     private void hand(ConsumerRecord record) {
-        boolean wanted = plan.follow() || record.offset() < end(record.topicPartition());
-        if (wanted
-                && plan.times().isPresent()
-                && record.timestamp() < plan.times().get().until()) {
-            ends.merge(
-                    record.topicPartition(),
-                    Math.min(latest(record.topicPartition()), record.offset() + 1 + TimeRange.LOOK_AHEAD),
-                    Math::max);
-        }
-        if (!wanted
+        boolean isBeforeEnd = plan.follow() || record.offset() < end(record.topicPartition());
+        if (!isBeforeEnd
                 && (!plan.ranges().isEmpty() || plan.times().isPresent())
                 && finished.add(record.topicPartition())) {
             consumer.seekToEnd(List.of(record.topicPartition())); // the rest of the partition may be large
         }
-        if (wanted && !sink.isFull() && isPrinted(record)) {
+        if (isBeforeEnd && !sink.isFull() && isPrinted(record)) {
             sink.write(record);
             commits.handed(record);
         }
@@ -223,20 +242,37 @@ final class Reading {
         return !assigned.isEmpty() && assigned.stream().allMatch(p -> consumer.position(p) >= end(p));
     }
 
+    /** The offset at which reading stops, decided when the partition is first seen. */
     private long end(TopicPartition partition) {
-        return ends.computeIfAbsent(
-                partition,
-                p -> plan.times()
-                        .map(range -> Math.min(
-                                latest(p),
-                                client.topics().offset(p, new ListOffsets.Query.AtTime(Math.max(0, range.until())))
-                                        + TimeRange.LOOK_AHEAD))
-                        .orElseGet(() -> latest(p)));
+        if (!ends.containsKey(partition)) {
+            findEnds(Stream.concat(Stream.of(partition), consumer.assignment().stream())
+                    .filter(p -> !ends.containsKey(p))
+                    .distinct()
+                    .toList());
+        }
+        return Objects.requireNonNull(ends.get(partition));
     }
 
-    /** The end as it was when the partition was first seen. */
-    private long latest(TopicPartition partition) {
-        return latestOffsets.computeIfAbsent(
-                partition, p -> client.topics().offset(p, new ListOffsets.Query.Latest(), plan.isolation()));
+    private void findEnds(List<TopicPartition> partitions) {
+        for (PartitionEnds.End end : partitionEnds.of(partitions)) {
+            long limit = requestedEnd(end.partition());
+            ends.put(end.partition(), Math.min(end.readable(), limit));
+            if (end.isBlocked() && end.readable() < limit) {
+                blocked.add(end);
+            }
+        }
+    }
+
+    /** Any record may have an early timestamp, so a time range ends a partition early only if the user says that it is ordered. */
+    private long requestedEnd(TopicPartition partition) {
+        return plan.times()
+                .filter(TimeRange::isOrdered)
+                .map(range ->
+                        client.topics().offset(partition, new ListOffsets.Query.AtTime(Math.max(0, range.until()))))
+                .orElseGet(() -> plan.ranges().stream()
+                        .filter(range -> range.partition() == partition.partition())
+                        .mapToLong(range -> Math.min(range.last().orElse(Long.MAX_VALUE), Long.MAX_VALUE - 1) + 1)
+                        .findAny()
+                        .orElse(Long.MAX_VALUE));
     }
 }

@@ -105,8 +105,7 @@ public final class SchedulesListCommand extends ClientCommand {
                 new SchedulePage.Position(from == null ? 0 : Values.dueTime("--from", from), 0, 0);
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
-            HiddenRecords.cause(client, topic)
-                    .ifPresent(cause -> invocation.err().println("warning: " + cause));
+            HiddenRecords.cause(client, topic).ifPresent(invocation::warnIncomplete);
             Schedules schedules = client.schedules();
             SchedulePage page = wanted.isPresent()
                     ? schedules

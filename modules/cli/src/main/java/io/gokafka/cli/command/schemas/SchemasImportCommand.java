@@ -72,6 +72,9 @@ public final class SchemasImportCommand extends ClientCommand {
                 .map(RegistryConfigFile::read)
                 .map(file -> new RegistryHttp.Login(Optional.of(file.tls()), file.authorization()))
                 .orElse(RegistryHttp.Login.NONE);
+        if (login.authorization().isPresent()) {
+            connection.secrets().checkUrl("the registry's credentials", url);
+        }
         Duration timeout = connection.timeout().orElse(Duration.ofSeconds(30));
         try (GokafkaClient client = connection.connect(invocation, timeout)) {
             OtherRegistry source = reading(() -> {

@@ -60,10 +60,8 @@ public final class UsageCommand extends ClientCommand {
                                 "note: other users are hidden because you do not have permission to describe the cluster");
             }
             usage.missing()
-                    .forEach(each -> invocation
-                            .err()
-                            .println("warning: user statistics do not include broker " + each.broker() + ", which "
-                                    + each.reason()));
+                    .forEach(each -> invocation.warnIncomplete(
+                            "user statistics do not include broker " + each.broker() + ", which " + each.reason()));
             LimitViews.warn(prefixes, invocation);
         }
         return ExitCode.OK;

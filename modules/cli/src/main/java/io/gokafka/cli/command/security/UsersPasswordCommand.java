@@ -56,6 +56,7 @@ public sealed class UsersPasswordCommand extends ClientCommand permits UsersCrea
                     "the password is empty; provide it on the first line of --password-file FILE or standard input");
         }
         try (GokafkaClient client = connection.connect(invocation)) {
+            connection.checkMaySend(client, "the user's credentials");
             if (creates) {
                 client.access().createUser(user, password);
             } else {

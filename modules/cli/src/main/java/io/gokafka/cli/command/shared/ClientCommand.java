@@ -9,4 +9,9 @@ public abstract class ClientCommand implements Command {
 
     @ParametersDelegate
     protected final OutputOptions output = new OutputOptions();
+
+    @Override
+    public boolean isForScripts() {
+        return output.isJson();
+    }
 }

@@ -12,4 +12,9 @@ import io.gokafka.cli.error.ExitCode;
 public interface Command {
     /** Does it. */
     ExitCode run(Invocation invocation) throws Exception;
+
+    /** Whether the output is meant for a program, which would mistake {@link Invocation#warnIncomplete a part} for the whole. */
+    default boolean isForScripts() {
+        return false;
+    }
 }

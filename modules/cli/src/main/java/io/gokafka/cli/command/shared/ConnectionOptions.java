@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.shared;
 
 import com.beust.jcommander.Parameter;
+import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.HostPort;
 import io.gokafka.cli.args.CommonFlags;
 import io.gokafka.cli.contact.Contact;
@@ -16,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Which cluster, and how long to try. */
@@ -65,7 +68,11 @@ public final class ConnectionOptions implements CommonFlags {
                     + ", then the one selected with 'contexts use')")
     private @Nullable String context;
 
+    @ParametersDelegate
+    private final SecretOptions secrets = new SecretOptions();
+
     private @Nullable ChosenCluster chosen;
+    private @Nullable ClientConfig connected;
 
     boolean isBootstrapSet() {
         return bootstrap != null || context != null;
@@ -98,13 +105,14 @@ public final class ConnectionOptions implements CommonFlags {
         ClientConfig config = ClientConfig.of(DEFAULT)
                 .withBootstrapServers(cluster.addresses())
                 .withClientId("gokafka-cli");
-        config = file.isPresent() ? config.withSecurityOf(file.get()) : config;
+        config = file.isPresent() ? secured(config, file.get()) : config;
         long start = System.nanoTime();
         Contact contact = awaitBroker(invocation, config, time);
         config = config.withBootstrapServers(contact.addresses());
         if (contact.needsTls() && file.isEmpty()) {
-            config = config.withSecurityOf(usualConfig());
+            config = secured(config, usualConfig());
         }
+        connected = config;
         // A time that the user has named is for all of it.
         Duration left = timeout().isEmpty() ? time : time.minusNanos(System.nanoTime() - start);
         Duration operation = left.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : left;
@@ -112,6 +120,32 @@ public final class ConnectionOptions implements CommonFlags {
         return invocation
                 .connector()
                 .connect(config.withOperationTimeout(operation).withRequestTimeout(attempt));
+    }
+
+    private ClientConfig secured(ClientConfig config, Path file) {
+        ClientConfig.tokenEndpointOf(file).ifPresent(url -> secrets.checkUrl("the OAuth client's credentials", url));
+        return config.withSecurityOf(file);
+    }
+
+    /** For secrets that go somewhere other than the brokers. */
+    public SecretOptions secrets() {
+        return secrets;
+    }
+
+    /**
+     * To be called before a secret is sent through a client that {@link #connect} has opened. All brokers count, because the request may go to
+     * any of them, and they replicate it.
+     */
+    public void checkMaySend(GokafkaClient client, String secret) {
+        ClientConfig config = Objects.requireNonNull(connected);
+        if (config.security().isEmpty()) {
+            Stream<HostPort> brokers =
+                    client.brokers().list().stream().flatMap(broker -> broker.endpoint("grpc").stream());
+            secrets.checkCleartext(
+                    secret,
+                    Stream.concat(config.bootstrapServers().stream(), brokers).toList(),
+                    "connect to a secured cluster with --command-config");
+        }
     }
 
     private static Path usualConfig() {

@@ -4,7 +4,9 @@ import io.gokafka.cli.args.Plain;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.StopSignal;
 import io.gokafka.cli.io.Terminal;
+import io.gokafka.cli.text.Texts;
 import java.io.PrintStream;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * What a command runs with.
@@ -13,8 +15,24 @@ import java.io.PrintStream;
  * @param plain its plain arguments
  * @param connector opens clients
  * @param stop tells it to end, on Ctrl-C
+ * @param isIncomplete set by {@link #warnIncomplete}
  */
-public record Invocation(Terminal terminal, Plain plain, Connector connector, StopSignal stop) {
+public record Invocation(
+        Terminal terminal, Plain plain, Connector connector, StopSignal stop, AtomicBoolean isIncomplete) {
+    public Invocation(Terminal terminal, Plain plain, Connector connector, StopSignal stop) {
+        this(terminal, plain, connector, stop, new AtomicBoolean());
+    }
+
+    /**
+     * Says what is missing or stale in the output. A script does not read warnings, so a command whose output {@link
+     * Command#isForScripts is for scripts} then exits with 1.
+     */
+    public void warnIncomplete(String text) {
+        isIncomplete.set(true);
+        out().flush();
+        err().println("warning: " + Texts.printable(text));
+    }
+
     /** Standard output. */
     public Output out() {
         return terminal.out();

@@ -2,7 +2,6 @@ package io.gokafka.cli.command.shared;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.QueueFigures;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says on standard error what is missing or old in the output of a command that shows something. The output and the exit code stay as they are.
+ * Says on standard error what is missing or old in the output of a command that shows something. See {@link Invocation#warnIncomplete}.
  * A command opens this resource after its client, so that the brokers which have answered are checked at the command's end.
  */
 public record OutageWarnings(Invocation invocation, GokafkaClient client) implements AutoCloseable {
@@ -21,10 +20,11 @@ public record OutageWarnings(Invocation invocation, GokafkaClient client) implem
     public void unanswered(String kind, Stream<?> names) {
         List<String> all = names.map(String::valueOf).distinct().sorted().toList();
         if (!all.isEmpty()) {
-            warn("the output is incomplete because there was no response for " + all.size() + " " + kind
-                    + (all.size() == 1 ? ": " : "s: ")
-                    + all.stream().limit(EXAMPLES).collect(Collectors.joining(", "))
-                    + (all.size() > EXAMPLES ? " and others" : "") + "; see 'gokafka status'");
+            invocation.warnIncomplete(
+                    "the output is incomplete because there was no response for " + all.size() + " " + kind
+                            + (all.size() == 1 ? ": " : "s: ")
+                            + all.stream().limit(EXAMPLES).collect(Collectors.joining(", "))
+                            + (all.size() > EXAMPLES ? " and others" : "") + "; see 'gokafka status'");
         }
     }
 
@@ -47,14 +47,9 @@ public record OutageWarnings(Invocation invocation, GokafkaClient client) implem
                             .filter(broker -> !broker.alive())
                             .map(broker -> broker.id().value())
                             .collect(Collectors.joining(", "));
-                    warn("the broker at " + each.getKey()
+                    invocation.warnIncomplete("the broker at " + each.getKey()
                             + " sees no metadata leader, so its responses may be stale"
                             + (down.isEmpty() ? "" : "; down or unreachable: " + down));
                 });
-    }
-
-    private void warn(String text) {
-        invocation.out().flush();
-        invocation.err().println("warning: " + Texts.printable(text));
     }
 }

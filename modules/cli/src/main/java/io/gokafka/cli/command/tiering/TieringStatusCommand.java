@@ -1,7 +1,9 @@
 package io.gokafka.cli.command.tiering;
 
 import com.beust.jcommander.Parameter;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeTiering;
+import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
@@ -9,6 +11,9 @@ import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 @Declaration(
@@ -30,15 +35,28 @@ public final class TieringStatusCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) {
         invocation.plain().end();
         try (GokafkaClient client = connection.connect(invocation);
-                var _ = new OutageWarnings(invocation, client)) {
+                OutageWarnings outages = new OutageWarnings(invocation, client)) {
             DescribeTiering.Result state = client.tiering().describe(Objects.requireNonNullElse(topic, ""));
             output.show(invocation.out(), () -> TieringViews.table(state.partitions()), json -> {
                 TieringViews.json(json.object().name("partitions"), state.partitions());
                 json.strings("attention", state.attention()).endObject();
             });
             invocation.out().flush();
+            outages.unanswered("partition", omitted(client, state));
             TieringViews.warnings(state).forEach(invocation.err()::println);
         }
         return ExitCode.OK;
+    }
+
+    /** Brokers leave out the partitions whose leader does not respond. */
+    private Stream<TopicPartition> omitted(GokafkaClient client, DescribeTiering.Result state) {
+        Set<TopicPartition> shown = state.partitions().stream()
+                .map(each -> new TopicPartition(each.topic(), each.partition()))
+                .collect(Collectors.toSet());
+        return client.topics().list().stream()
+                .filter(each -> TieringViews.isTiered(each)
+                        && (topic == null || each.name().equals(topic)))
+                .flatMap(each -> ClusterAccess.partitionsOf(each).stream())
+                .filter(partition -> !shown.contains(partition));
     }
 }

@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.tiering;
 
 import io.gokafka.api.request.DescribeTiering;
+import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
@@ -51,6 +52,11 @@ public final class TieringViews {
                 .field("problem", each.problem())
                 .endObject());
         json.endArray();
+    }
+
+    public static boolean isTiered(Metadata.Topic topic) {
+        return Boolean.parseBoolean(
+                topic.configs().getOrDefault("remote.storage.enable", "").strip());
     }
 
     /** A line for each problem of a partition, and for each other thing that needs attention. */

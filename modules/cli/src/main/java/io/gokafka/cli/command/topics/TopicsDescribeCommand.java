@@ -92,9 +92,7 @@ public final class TopicsDescribeCommand extends ClientCommand {
 
     /** Brokers of earlier versions do not know the request, and have no tiered topic. */
     private static DescribeTiering.Result tiering(GokafkaClient client, Metadata.Topic topic) {
-        return Boolean.parseBoolean(topic.configs()
-                        .getOrDefault("remote.storage.enable", "")
-                        .strip())
+        return TieringViews.isTiered(topic)
                 ? client.tiering().describe(topic.name())
                 : new DescribeTiering.Result(List.of(), List.of());
     }
@@ -103,10 +101,8 @@ public final class TopicsDescribeCommand extends ClientCommand {
     private static Map<Integer, Reassignment> moves(Invocation invocation, GokafkaClient client, String topic) {
         Metadata.Result cluster = client.brokers().cluster();
         if (cluster.metadataLeader().isEmpty()) {
-            invocation
-                    .err()
-                    .println("warning: reassignments are not shown: "
-                            + MajorityHint.of(cluster).orElse("there is no metadata leader"));
+            invocation.warnIncomplete(
+                    "reassignments are not shown: " + MajorityHint.of(cluster).orElse("there is no metadata leader"));
             return Map.of();
         }
         return ifAllowed(client.partitions()::moving).stream()
