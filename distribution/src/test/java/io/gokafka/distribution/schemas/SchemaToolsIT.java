@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.CompatibilityLevel;
+import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.api.request.SchemaMode;
 import io.gokafka.api.request.SchemaSettings;
@@ -141,16 +142,20 @@ class SchemaToolsIT {
             copy.setMode(SchemaSettings.REGISTRY, Optional.empty(), false);
             assertEquals(content(schemas()), content(copy));
 
-            assertEquals(
-                    schemas()
-                            .register("import-race", new SchemaDefinition("AVRO", "\"float\""))
-                            .id(),
-                    copy.register("import-race", new SchemaDefinition("AVRO", "\"double\""))
-                            .id());
+            int ours = copy.register("import-ours", new SchemaDefinition("AVRO", "\"bytes\""))
+                    .id();
+            int theirs = schemas()
+                    .register("import-race", new SchemaDefinition("AVRO", "\"float\""))
+                    .id();
+            assertTrue(ours > theirs + 50_000, ours + " is too close to " + theirs);
+
+            copy.setMode("import-other", Optional.of(SchemaMode.IMPORT), true);
+            copy.register(
+                    new RegisterSchema("import-other", new SchemaDefinition("AVRO", "\"double\""), false, theirs, 1));
             Image.Result conflict = target.run("schemas", "import", "--from", cluster.urls());
             assertEquals(1, conflict.exit(), conflict.err());
             assertContains(
-                    "this ID is already used by a different schema in this registry, import-race@1", conflict.out());
+                    "this ID is already used by a different schema in this registry, import-other@1", conflict.out());
         }
     }
 

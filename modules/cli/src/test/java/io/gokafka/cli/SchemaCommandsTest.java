@@ -54,6 +54,7 @@ class SchemaCommandsTest {
     private Path folder;
 
     private final Map<String, String> answers = new HashMap<>(SOURCE);
+    private int otherStatus = 404;
     private final List<ListSchemas.Entry> here = new ArrayList<>();
     private final FakeCluster cluster = new FakeCluster()
             .answering(ListSchemas.class, _ -> new ListSchemas.Result(here, Optional.empty()))
@@ -215,8 +216,20 @@ class SchemaCommandsTest {
         assertEquals(1, result.code());
         assertTrue(result.out().contains("z@1 (ID 10): this version already has ID 1 in this registry"), result.out());
         assertTrue(result.out().contains("a@3 (ID 20): it references z@1, which was not imported"), result.out());
-        assertTrue(result.out().contains("IDs up to 20"), result.out());
         assertEquals(List.of(), cluster.asked(RegisterSchema.class));
+    }
+
+    @Test
+    void aSourceThatHidesOtherSubjectsIsReported() throws IOException {
+        answers.put("/subjects", "[\"z\"]");
+        List.of("/config", "/config/z", "/mode", "/mode/z").forEach(path -> answers.put(path, "{}"));
+        otherStatus = 403;
+
+        Shell.Result result = importWith("basic.auth.user.info=ann:secret");
+
+        assertEquals(1, result.code(), result.out());
+        assertTrue(result.out().contains("- the source hides subjects"), result.out());
+        assertEquals(1, cluster.asked(RegisterSchema.class).size());
     }
 
     /** A proxy that decodes %2F makes the source answer 404 for such a subject. */
@@ -266,7 +279,7 @@ class SchemaCommandsTest {
                 boolean isAnn = "Basic YW5uOnNlY3JldA=="
                         .equals(exchange.getRequestHeaders().getFirst("Authorization"));
                 String path = exchange.getRequestURI().getPath();
-                int status = answers.containsKey(path) ? 200 : 404;
+                int status = answers.containsKey(path) ? 200 : otherStatus;
                 byte[] body = (isAnn ? answers.getOrDefault(path, "{}") : "{}").getBytes(UTF_8);
                 exchange.sendResponseHeaders(isAnn ? status : 401, body.length);
                 exchange.getResponseBody().write(body);

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Copies the content of another registry into this one. Overwrites no schema, and can be repeated: it copies only what is missing. A version
@@ -80,6 +79,10 @@ public final class RegistryImport {
         source.unread()
                 .forEach(name -> problems.add(name + ": the source lists it but then reports it as not found."
                         + " Rerun the import; if the problem persists, check that any proxy forwards %2F unchanged"));
+        if (source.hidesSubjects()) {
+            problems.add("the source hides subjects that these credentials may not read."
+                    + " To import those too, rerun the import with credentials that can read all subjects");
+        }
         return new ImportReport(
                 imported, copied.size() - imported, deleted, settings.changed(), notes(), List.copyOf(problems));
     }
@@ -89,26 +92,10 @@ public final class RegistryImport {
         return settings.hasBegun();
     }
 
-    /** This registry gives the ids above its highest one, and records of the source may carry such an id. */
     private List<String> notes() {
-        int highestHere = IntStream.concat(
-                        hereById.keySet().stream().mapToInt(id -> id),
-                        source.versions().stream()
-                                .filter(each -> copied.contains(nameOf(each)))
-                                .mapToInt(Version::id))
-                .max()
-                .orElse(0);
-        int highestThere =
-                source.versions().stream().mapToInt(Version::id).max().orElse(0);
         List<String> notes = new ArrayList<>(source.notes());
         tooOld.ifPresent(why -> notes.add(
                 "GUIDs and metadata were skipped; rerun the import to add them. The cluster reported: " + why));
-        if (highestThere > highestHere) {
-            notes.add(
-                    "The source has IDs up to " + highestThere + ", and this registry may assign IDs above "
-                            + highestHere
-                            + " to other schemas. Keep it read-only until the import is complete: gokafka schemas settings --mode readonly");
-        }
         return notes;
     }
 

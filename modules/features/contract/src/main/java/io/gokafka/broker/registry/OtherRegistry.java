@@ -16,9 +16,14 @@ import java.util.UUID;
  * @param settings by subject, and those of {@link SchemaSettings#REGISTRY}
  * @param notes what the registry has and an import leaves out, for people
  * @param unread the subjects and the versions that the registry has listed, and then has not found
+ * @param hidesSubjects whether the login may read only some subjects, so that the registry may have omitted others from its list
  */
 public record OtherRegistry(
-        List<Version> versions, Map<String, SchemaSettings> settings, List<String> notes, List<String> unread) {
+        List<Version> versions,
+        Map<String, SchemaSettings> settings,
+        List<String> notes,
+        List<String> unread,
+        boolean hidesSubjects) {
     /** One version of a subject. */
     public record Version(
             String subject, int version, int id, SchemaDefinition schema, Optional<UUID> guid, boolean deleted) {

@@ -118,6 +118,15 @@ public final class RegistryHttp implements AutoCloseable {
         return Optional.of(json(answer.body()).orElseThrow(() -> notARegistry(path)));
     }
 
+    /** Whether the registry denies the login a GET. */
+    boolean forbids(String path) {
+        HttpResponse<String> answer = answer(path);
+        if (PASSING.contains(answer.statusCode())) {
+            throw refusal(path, answer);
+        }
+        return answer.statusCode() == 401 || answer.statusCode() == 403;
+    }
+
     /** Whether the registry has a schema with an id. */
     public boolean hasId(int id) {
         return find("/schemas/ids/" + id).isPresent();

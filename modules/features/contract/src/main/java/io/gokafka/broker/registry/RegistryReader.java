@@ -40,6 +40,9 @@ public final class RegistryReader {
     /** The names of subjects in other contexts begin so. Each context has ids of its own. */
     private static final String CONTEXT = ":.";
 
+    /** A registry omits the subjects that a login may not read from its list, but rejects a request for any such name. */
+    private static final String SAMPLE_SUBJECT = "/subjects/0-import-permission-check/versions";
+
     private record Listed(String subject, int version, boolean deleted) {}
 
     private final RegistryHttp http;
@@ -80,7 +83,7 @@ public final class RegistryReader {
             notes.add("Skipped the rule sets of " + plural(withRules.get(), "version")
                     + ". Serializers that use this registry will not run those rules or encrypt fields.");
         }
-        return new OtherRegistry(versions, settings, notes, List.copyOf(unread));
+        return new OtherRegistry(versions, settings, notes, List.copyOf(unread), http.forbids(SAMPLE_SUBJECT));
     }
 
     private static <T, R> Stream<R> each(List<T> items, Function<T, R> read) {

@@ -40,7 +40,12 @@ import java.util.stream.Collectors;
  * @param nanoTime a monotonic clock
  */
 record Registrar(
-        SchemaParser parser, Capacity capacity, IntSupplier recoveries, InstantSource clock, LongSupplier nanoTime) {
+        SchemaParser parser,
+        Capacity capacity,
+        IntSupplier recoveries,
+        String clusterId,
+        InstantSource clock,
+        LongSupplier nanoTime) {
     /** No comparison begins later than this after the schema was parsed. */
     static final Duration CHECK_TIME = Duration.ofSeconds(4);
 
@@ -76,6 +81,7 @@ record Registrar(
                     Set.copyOf(passed),
                     capacity,
                     recoveries.getAsInt(),
+                    clusterId,
                     clock.millis(),
                     isCopy);
             switch (registry.decide(registration::decide)) {

@@ -10,6 +10,7 @@ import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.feature.schema.decision.IdGap;
 import io.gokafka.broker.feature.schema.decision.Subjects;
 import io.gokafka.broker.registry.ReferenceOrder;
 import io.gokafka.broker.transfer.Finding;

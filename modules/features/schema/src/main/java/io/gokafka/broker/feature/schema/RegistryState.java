@@ -8,6 +8,7 @@ import io.gokafka.api.request.SchemaSettings;
 import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.feature.schema.decision.Deletions;
+import io.gokafka.broker.feature.schema.decision.IdGap;
 import io.gokafka.broker.feature.schema.decision.SettingsDecisions;
 import io.gokafka.broker.feature.schema.state.SchemaCodec;
 import io.gokafka.broker.feature.schema.state.SchemaRecord;

@@ -90,6 +90,7 @@ public final class SchemaFeature implements BrokerFeature {
                     parser.join(),
                     capacity,
                     () -> recoveries + uncleanElections(kernel.hosted()),
+                    kernel.directory().clusterId(),
                     kernel.clock(),
                     System::nanoTime);
             RegistryLeader leader = new RegistryLeader(kernel);

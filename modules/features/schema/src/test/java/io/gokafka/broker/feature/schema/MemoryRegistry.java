@@ -109,8 +109,8 @@ final class MemoryRegistry implements Registry, Requests {
 
     @SuppressWarnings("unchecked") // each case answers with the result of its request
     <R extends Response> R ask(Request<R> request) {
-        Registrar registrar =
-                new Registrar(parser, capacity, () -> recoveries, InstantSource.fixed(Instant.EPOCH), nanoTime);
+        Registrar registrar = new Registrar(
+                parser, capacity, () -> recoveries, "cluster", InstantSource.fixed(Instant.EPOCH), nanoTime);
         try {
             return (R)
                     switch (request) {

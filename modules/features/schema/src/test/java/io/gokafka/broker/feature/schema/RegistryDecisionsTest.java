@@ -203,7 +203,21 @@ final class RegistryDecisionsTest {
 
         registry.setMode(SchemaSettings.REGISTRY, SchemaMode.READWRITE);
         SchemaVersion next = registry.register(ORDERS, avro("A", "a="));
-        assertEquals(List.of(71, 5), List.of(next.id(), next.version()));
+        assertEquals(5, next.version());
+    }
+
+    @Test
+    void newIdsStayAwayFromThoseThatTheImportedRegistryAssignsNext() {
+        registry.setMode("theirs", SchemaMode.IMPORT);
+        registry.ask(new RegisterSchema("theirs", avro("A"), false, 1, 1));
+        int own = registry.register("ours", avro("B")).id();
+        assertTrue(own > 50_000, "ID " + own);
+
+        registry.ask(new RegisterSchema("theirs", avro("C"), false, 2, 2));
+        assertEquals(own + 1, registry.register("more", avro("D")).id(), "one gap is enough");
+
+        registry.ask(new RegisterSchema("theirs", avro("E"), false, own - 1, 3));
+        assertTrue(registry.register("last", avro("F")).id() > own + 50_000, "the other registry has come close");
     }
 
     @Test

@@ -181,7 +181,7 @@ final class SameSchemaTest {
                 SchemaDefinition.PROTOBUF,
                 "syntax = \"proto3\"; import \"s\"; message Shirt { Size size = 1; }",
                 List.of(new SchemaDefinition.Reference("s", "s", 1)));
-        assertEquals(6, registry.register("t", shirt).id());
+        assertEquals(1, registry.register("t", shirt).version());
     }
 
     @Test

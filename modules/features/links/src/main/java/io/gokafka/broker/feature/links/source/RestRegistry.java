@@ -136,7 +136,7 @@ public final class RestRegistry implements AutoCloseable {
                     ids(read).stream().reduce(revision, Math::max),
                     read.versions().stream().map(OtherRegistry.Version::entry).toList(),
                     read.settings(),
-                    read.unread().size() + unlisted.size(),
+                    read.unread().size() + unlisted.size() + (read.hidesSubjects() ? 1 : 0),
                     false,
                     read.notes());
         });

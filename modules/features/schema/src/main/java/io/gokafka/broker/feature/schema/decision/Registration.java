@@ -23,6 +23,7 @@ import java.util.Set;
  *
  * @param passed the comparisons that the candidate has passed
  * @param recoveries how often the cluster was recovered
+ * @param clusterId chooses where this registry's own ids continue after an import
  * @param now in milliseconds since 1970
  * @param isCopy whether a link imports the version. No mode applies then
  */
@@ -32,6 +33,7 @@ public record Registration(
         Set<Comparisons.Key> passed,
         Capacity capacity,
         int recoveries,
+        String clusterId,
         long now,
         boolean isCopy) {
     /** A lost majority may have given out ids that no survivor has heard of, and records may carry these ids. */
@@ -186,7 +188,14 @@ public record Registration(
         }
         SchemaEntry entry = stored.map(schema -> importedAgain(state, schema))
                 .orElseGet(() -> SchemaEntry.added(state, id, candidate.content(), request.guid()));
-        return add(state, entry, version, List.of());
+        return add(state, entry, version, isCopy ? List.of() : gapAfter(state, id));
+    }
+
+    /** The other registry goes on assigning the ids after an imported one. A link knows more of that registry, and leaves its own gap. */
+    private List<SchemaRecord> gapAfter(SchemasState state, int id) {
+        return IdGap.lastIdAfterImportOf(id, state.ids().used().lastId(), clusterId).stream()
+                .<SchemaRecord>mapToObj(lastId -> new SchemaRecord.IdsUsed(lastId, 0, 0))
+                .toList();
     }
 
     private int nextVersion(SchemasState state) {
