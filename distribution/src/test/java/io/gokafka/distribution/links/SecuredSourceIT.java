@@ -91,6 +91,9 @@ final class SecuredSourceIT {
             String[] create = {"create", "old", "--from", from, "--source-config", good, "--topics", "orders"};
             links.fails("does not have Read permission", create);
             allow(admin, AclOperation.READ);
+            links.fails("The source hides groups", create);
+            allow(admin, ResourceType.GROUP, "*", AclOperation.DESCRIBE);
+            links.fails("The source hides topics", "check", "--from", from, "--source-config", good);
             links.run(create);
             awaitEnd(cluster, 10);
 
@@ -145,8 +148,12 @@ final class SecuredSourceIT {
     }
 
     private static void allow(Admin admin, AclOperation operation) {
+        allow(admin, ResourceType.TOPIC, "orders", operation);
+    }
+
+    private static void allow(Admin admin, ResourceType type, String name, AclOperation operation) {
         Kafka.get(admin.createAcls(List.of(new AclBinding(
-                        new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+                        new ResourcePattern(type, name, PatternType.LITERAL),
                         new AccessControlEntry("User:link", "*", operation, AclPermissionType.ALLOW))))
                 .all());
     }

@@ -31,6 +31,14 @@ public interface SourceGroups {
     Map<String, Outcome<Map<TopicPartition, CommittedOffset>>> stableOffsets(
             Collection<String> groups, Collection<String> topics);
 
+    /**
+     * Those of the IDs that the link's user may not describe, whether or not such groups exist. The listings may omit them without an
+     * error. The default suits a source that hides nothing.
+     */
+    default List<String> hidden(Collection<String> groups) {
+        return List.of();
+    }
+
     /** The groups from {@link #list} that use Kafka's Streams protocol, {@code group.protocol=streams}. */
     default List<Group> streamsGroups() {
         return List.of();

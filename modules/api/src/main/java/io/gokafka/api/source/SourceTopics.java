@@ -21,6 +21,14 @@ public interface SourceTopics {
     /** The topics that the link's user may describe, sorted by name. A topic's absence does not prove that it was deleted. */
     List<Topic> list();
 
+    /**
+     * Those of the names that the link's user may not describe, whether or not such topics exist. {@link #list} omits them without an
+     * error. The default suits a source that hides nothing.
+     */
+    default List<String> hidden(Collection<String> topics) {
+        return List.of();
+    }
+
     /** The settings of topics. The result has an entry for each topic. */
     Map<String, Outcome<Settings>> settings(Collection<String> topics);
 

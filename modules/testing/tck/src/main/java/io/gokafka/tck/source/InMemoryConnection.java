@@ -190,6 +190,7 @@ final class InMemoryConnection implements Source {
         public List<Topic> list() {
             return ask(() -> source.topics.entrySet().stream()
                     .filter(each -> !source.unlistedTopics.contains(each.getKey()))
+                    .filter(each -> source.visibleTopics.test(each.getKey()))
                     .map(each -> new Topic(
                             each.getKey(),
                             each.getValue().id(),
@@ -197,6 +198,12 @@ final class InMemoryConnection implements Source {
                             1,
                             each.getKey().startsWith("__")))
                     .toList());
+        }
+
+        @Override
+        public List<String> hidden(Collection<String> topics) {
+            return ask(
+                    () -> topics.stream().filter(source.visibleTopics.negate()).toList());
         }
 
         @Override
@@ -223,6 +230,7 @@ final class InMemoryConnection implements Source {
         @Override
         public List<Group> list() {
             return ask(() -> source.offsets.keySet().stream()
+                    .filter(source.visibleGroups)
                     .map(id -> new Group(id, source.groupsWithMembers.contains(id)))
                     .toList());
         }
@@ -247,8 +255,15 @@ final class InMemoryConnection implements Source {
         }
 
         @Override
+        public List<String> hidden(Collection<String> groups) {
+            return ask(
+                    () -> groups.stream().filter(source.visibleGroups.negate()).toList());
+        }
+
+        @Override
         public List<Group> shareGroups() {
             return ask(() -> source.startOffsets.keySet().stream()
+                    .filter(source.visibleGroups)
                     .map(id -> new Group(id, false))
                     .toList());
         }

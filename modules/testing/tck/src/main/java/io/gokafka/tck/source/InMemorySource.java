@@ -41,6 +41,8 @@ public final class InMemorySource {
     final Set<String> unlistedTopics = new HashSet<>();
     final Set<String> groupsWithMembers = new HashSet<>();
     final Set<String> unstableGroups = new HashSet<>();
+    volatile Predicate<String> visibleTopics = _ -> true;
+    volatile Predicate<String> visibleGroups = _ -> true;
     SourceAccess.Acls acls = new SourceAccess.Acls(List.of(), List.of());
     Map<String, Outcome<SourceBroker>> brokers = Map.of();
     SourceAccess.Quotas quotas = new SourceAccess.Quotas(Map.of(), List.of());
@@ -92,6 +94,12 @@ public final class InMemorySource {
     /** Leaves a topic out of the list of topics, as a broker does that is behind in the metadata. The topic's partitions still answer. */
     public void unlistTopic(String name) {
         change(() -> unlistedTopics.add(name));
+    }
+
+    /** Hides all other topics and groups from the listings, as a source does whose ACLs allow the link's user only some names. */
+    public void showOnly(Predicate<String> topics, Predicate<String> groups) {
+        visibleTopics = topics;
+        visibleGroups = groups;
     }
 
     /** The id of a topic; never {@link SourceTopics#NO_ID}. */

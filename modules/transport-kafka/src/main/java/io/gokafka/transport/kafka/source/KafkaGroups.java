@@ -32,6 +32,22 @@ record KafkaGroups(Cluster cluster) implements SourceGroups {
         return new GroupCoordinators(cluster, cluster.wholeLayout()).list(GroupCoordinators.CONSUMERS);
     }
 
+    /** Any broker will do, because it checks the permission before it checks whether it coordinates the group. */
+    @Override
+    public List<String> hidden(Collection<String> groups) {
+        return cluster.use(broker -> {
+            List<String> hidden = new ArrayList<>();
+            for (String group : groups) {
+                var request = new OffsetFetchRequestData().setGroupId(group).setTopics(List.of());
+                if (broker.call(ReadRequest.OFFSET_FETCH, request).errorCode()
+                        == Errors.GROUP_AUTHORIZATION_FAILED.code()) {
+                    hidden.add(group);
+                }
+            }
+            return hidden;
+        });
+    }
+
     @Override
     public List<Group> streamsGroups() {
         return new GroupCoordinators(cluster, cluster.wholeLayout()).list(Set.of("streams"));

@@ -42,6 +42,16 @@ record KafkaTopics(Cluster cluster) implements SourceTopics {
                         .collect(Collectors.toSet()));
     }
 
+    @Override
+    public List<String> hidden(Collection<String> topics) {
+        return topics.isEmpty()
+                ? List.of()
+                : cluster.anyLayout(topics).topics().stream()
+                        .filter(topic -> topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code())
+                        .map(MetadataResponseTopic::name)
+                        .toList();
+    }
+
     private static List<Topic> topics(Layout layout) {
         return layout.topics().stream()
                 .filter(topic -> topic.errorCode() == Errors.NONE.code()

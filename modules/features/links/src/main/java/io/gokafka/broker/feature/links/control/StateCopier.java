@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.request.CopyStatus;
+import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.source.Source;
 import io.gokafka.api.source.SourceAccess;
@@ -51,6 +52,8 @@ final class StateCopier {
     private Set<Finding> unplaced = Set.of();
     private @Nullable Remembered refusedSettings;
     private @Nullable Remembered missingUsers;
+    private @Nullable Remembered hiddenNames;
+    private @Nullable LinkScope checkedScope;
 
     StateCopier(LinkParts parts) {
         this.parts = parts;
@@ -116,8 +119,20 @@ final class StateCopier {
                 });
             }
         }
+        noteHiddenNames(round, source);
         copyAccess(round, source);
         return hasGroups;
+    }
+
+    private void noteHiddenNames(ImportRound round, Source source) throws InterruptedException {
+        if (!round.scope().equals(checkedScope) || !repeat(hiddenNames, round)) {
+            var _ = round.attempt("topics and groups without checking its permissions", () -> {
+                List<Finding> hidden = HiddenNames.find(source, round.scope());
+                hidden.forEach(round::add);
+                hiddenNames = remember(hidden);
+                checkedScope = round.scope();
+            });
+        }
     }
 
     /** The groups that the source has listed, and whose positions have never been copied. */
