@@ -67,6 +67,12 @@ final class StandbySchedulesIT {
             standby.run("links", "promote", "primary", "--topics", "mails,mails.later", "--force");
             ScheduledMails.awaitNoneWaiting(standby);
             mails.assertEachOnce(ScheduledMails.delivered(copy));
+
+            primary.startAll();
+            ScheduledMails.awaitHeldBack(primary, "may have taken over");
+            assertEquals(MAILS, ScheduledMails.delivered(Kafka.of(primary)).size());
+            primary.run("topics", "alter", ScheduledMails.TOPIC, "--delete-config", "schedule.standbys");
+            ScheduledMails.awaitNoneWaiting(primary);
         }
     }
 

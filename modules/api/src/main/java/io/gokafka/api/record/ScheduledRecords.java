@@ -21,6 +21,9 @@ public final class ScheduledRecords {
     /** The topic setting in which the broker records who chose the target. */
     public static final String OWNER = "schedule.owner";
 
+    /** The topic setting in which the brokers record the standby clusters that mirror the topic. */
+    public static final String STANDBYS = "schedule.standbys";
+
     /** The header with a record's due time; see {@link #parseTime}. */
     public static final String DELIVER_AT = "deliver-at";
 

@@ -127,14 +127,15 @@ public final class ExportCommand implements Command {
                         topic.name(),
                         Optional.of(topic.partitions().size()),
                         Optional.of(topic.replicationFactor()).filter(factor -> factor <= brokers),
-                        withoutOwner(live.settingsOf(topic, doubt -> err.println("warning: " + doubt))),
+                        userSettings(live.settingsOf(topic, doubt -> err.println("warning: " + doubt))),
                         Map.of()));
     }
 
-    /** The user who applies the file becomes the owner of a schedule topic. */
-    private static Map<String, String> withoutOwner(Map<String, String> settings) {
+    /** The user who applies the file becomes the owner of a schedule topic, and the brokers record its standbys. */
+    private static Map<String, String> userSettings(Map<String, String> settings) {
         Map<String, String> rest = new TreeMap<>(settings);
         rest.remove(ScheduledRecords.OWNER);
+        rest.remove(ScheduledRecords.STANDBYS);
         return rest;
     }
 

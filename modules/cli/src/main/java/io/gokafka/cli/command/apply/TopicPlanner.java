@@ -30,8 +30,11 @@ record TopicPlanner(PlanContext context) {
             "If a producer auto-created the topic, set auto-create-topics=false on the brokers";
 
     /** Without these settings, a topic could be deleted, a queue could not write its dead letters, or held records would be delivered. */
-    private static final Set<String> NEVER_PRUNED = Set.of(
-            TopicSetting.DELETION_PROTECTION, DeadLetter.TOPIC_SWITCH, ScheduledRecords.OWNER, ScheduledRecords.PAUSED);
+    private static final Set<String> NEVER_PRUNED =
+            Set.of(TopicSetting.DELETION_PROTECTION, DeadLetter.TOPIC_SWITCH, ScheduledRecords.PAUSED);
+
+    /** The brokers maintain these settings themselves. */
+    private static final Set<String> SET_BY_BROKERS = Set.of(ScheduledRecords.OWNER, ScheduledRecords.STANDBYS);
 
     List<Step> plan(List<Manifest.Topic> topics) {
         return ClusterAccess.each(
@@ -159,11 +162,10 @@ record TopicPlanner(PlanContext context) {
     }
 
     private boolean mayBePruned(Manifest.Topic topic, String setting) {
-        // The brokers set the owner themselves.
-        if (NEVER_PRUNED.contains(setting) && !setting.equals(ScheduledRecords.OWNER)) {
+        if (NEVER_PRUNED.contains(setting)) {
             context.keeps(topic.place(), setting + " of topic " + topic.name(), "topics alter");
         }
-        return !NEVER_PRUNED.contains(setting);
+        return !NEVER_PRUNED.contains(setting) && !SET_BY_BROKERS.contains(setting);
     }
 
     private static boolean switchesOff(SettingsPreview preview, String setting) {

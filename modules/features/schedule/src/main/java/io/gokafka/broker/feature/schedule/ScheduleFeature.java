@@ -5,6 +5,7 @@ import io.gokafka.api.config.Settings;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.CancelSchedule;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
@@ -19,9 +20,11 @@ import io.gokafka.broker.feature.schedule.delivery.DeliveryServices;
 import io.gokafka.broker.feature.schedule.delivery.Schedulers;
 import io.gokafka.broker.feature.schedule.index.IndexBudget;
 import io.gokafka.broker.feature.schedule.topic.ScheduleRights;
+import io.gokafka.broker.feature.schedule.topic.Standbys;
 import io.gokafka.broker.feature.schedule.topic.Targets;
 import io.gokafka.broker.limit.StateLimit;
 import io.gokafka.broker.partition.write.AppendGate;
+import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.thread.Worker;
@@ -75,7 +78,16 @@ public final class ScheduleFeature implements BrokerFeature {
     }
 
     private static void install(FeatureContext context, Settings settings) {
-        DeliveryServices services = services(context, settings);
+        Standbys standbys = new Standbys(context.kernel(), System::nanoTime);
+        context.addJob(Worker.of("schedule-standbys", Standbys.INTERVAL, standbys::maintain));
+        if (context.requests().kinds().contains(ExportState.class)) { // no link can read a broker that exports nothing
+            context.requests()
+                    .addCase(ExportState.class, request -> request.kind().equals(ExportState.STANDBY), (BlockingHandler<
+                                    ExportState, ExportState.Result>)
+                            standbys::answer);
+        }
+
+        DeliveryServices services = services(context, settings, standbys);
         Schedulers schedulers = new Schedulers(services);
         context.addJob(Worker.of("schedules", Duration.ofSeconds(1), schedulers::supervise));
         context.addStopStep(schedulers::finish);
@@ -98,7 +110,7 @@ public final class ScheduleFeature implements BrokerFeature {
         context.addWarnings(reports::warnings);
     }
 
-    private static DeliveryServices services(FeatureContext context, Settings settings) {
+    private static DeliveryServices services(FeatureContext context, Settings settings, Standbys standbys) {
         MemoryAccount heap = MemoryAccount.HEAP;
         int maxWaiting = settings.get(MAX_WAITING);
         return new DeliveryServices(
@@ -108,7 +120,8 @@ public final class ScheduleFeature implements BrokerFeature {
                         DynamicSettings.topicDefaults(BrokerConfig.from(settings)),
                         context.appendChecks(),
                         context.find(AppendGate.class).orElse(AppendGate.OPEN),
-                        settings.get(DELIVERY)),
+                        settings.get(DELIVERY),
+                        standbys),
                 new IndexBudget(
                         maxWaiting > 0 ? maxWaiting : heap.partOfHeap(6) / IndexBudget.RECORD_BYTES,
                         context.kernel()

@@ -75,9 +75,18 @@ abstract class ScheduleFixture {
             context.requests().addCase(Produce.class, this::intercept, (_, _) -> new CompletableFuture<>());
             context.requests().addCase(EndTransaction.class, this::intercept, (_, _) -> new CompletableFuture<>());
         });
+        startBroker();
+    }
+
+    void restart() {
+        broker.stopLast();
+        startBroker();
+    }
+
+    private void startBroker() {
         broker.ready("node0", "security=allowed", "auto-create-topics=false", "schedule-max-waiting=" + MAX_WAITING);
         kernel = broker.context().kernel();
-        Await.until("the feature level", () -> kernel.metadata().image().level().includes(FeatureLevel.GUARDS));
+        Await.until("the feature level", () -> kernel.metadata().image().level().includes(FeatureLevel.REMOVALS));
     }
 
     private boolean intercept(Request<?> request) {

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.links.control;
 
+import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.metadata.decision.TieringRules;
@@ -55,6 +56,7 @@ record CopiedSettings(
             boolean isCopied = TopicSetting.hasEffect(name)
                     && !OF_REPLICAS.contains(name)
                     && !name.equals(TopicSetting.DELETION_PROTECTION)
+                    && !name.equals(ScheduledRecords.STANDBYS)
                     && !Tiering.hasSetting(name)
                     && !lacksSchemas;
             if (!TopicSetting.isFollowedByCopies(name) && !source.overridden().contains(name)) {

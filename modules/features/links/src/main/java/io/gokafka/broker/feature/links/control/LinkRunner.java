@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.links.control;
 
 import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.ExportState;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.VerifyLink;
 import io.gokafka.api.source.Source;
@@ -37,6 +38,7 @@ final class LinkRunner implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration WHILE_PROMOTING = Duration.ofMillis(100);
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(10);
 
     private final UUID id;
@@ -51,6 +53,7 @@ final class LinkRunner implements AutoCloseable {
     private final AtomicLong looksWanted = new AtomicLong();
     private @Nullable LinkSet followedAs;
     private long followedAt;
+    private long confirmedAt;
     private final RoundPause pause;
     private volatile long looksDone;
     private volatile TopicFollower.Followed topics = TopicFollower.Followed.NOTHING;
@@ -67,6 +70,7 @@ final class LinkRunner implements AutoCloseable {
         this.source = new SourceConnection(parts.sources());
         this.state = new StateCopier(parts);
         this.pause = new RoundPause(parts.interval());
+        this.confirmedAt = parts.nanos().getAsLong() - CONFIRM_INTERVAL.toNanos();
         this.schemas = new SchemaCopier(parts);
         this.promotions = new Promotions(parts, source, new Promotions.LastCopy() {
             @Override
@@ -165,12 +169,32 @@ final class LinkRunner implements AutoCloseable {
             if (isDue && !link.get().isPaused()) {
                 follow(link.get());
             }
+            confirmStandby(link.get());
         } finally {
             turn.unlock();
         }
         if (isPromoting) {
             Thread.sleep(WHILE_PROMOTING);
             worker.wake();
+        }
+    }
+
+    /** Tells the source that this cluster has not taken over its schedule topics. After an outage, its deliveries wait for that. */
+    private void confirmStandby(LinkSet link) throws InterruptedException {
+        long now = parts.nanos().getAsLong();
+        if (link.isPaused() || !source.problem().isEmpty() || now - confirmedAt < CONFIRM_INTERVAL.toNanos()) {
+            return;
+        }
+        String self = cluster.kernel().directory().publicClusterId();
+        for (String topic : ScheduleCopies.onStandby(cluster.image(), id)) {
+            confirmedAt = now;
+            try {
+                var _ = source.read(link, open -> open.export(ExportState.STANDBY, topic + " " + self));
+            } catch (SourceException.Refused e) {
+                LOG.log(System.Logger.Level.DEBUG, "The source rejected a standby of {0}: {1}", topic, e.getMessage());
+            } catch (SourceException | RequestException e) {
+                return; // the next regular round reports the source's failure
+            }
         }
     }
 

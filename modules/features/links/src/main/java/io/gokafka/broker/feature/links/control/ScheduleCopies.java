@@ -4,6 +4,7 @@ import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.broker.feature.links.metadata.LinkRecord.LinkSet;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
+import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,15 @@ final class ScheduleCopies {
                 .filter(found -> !ScheduledRecords.isPaused(found.configs()))
                 .map(_ -> PromotionRules.Wait.passing(
                         "waits for the source to stop delivering: set schedule.paused=true on the source topic"));
+    }
+
+    /** The schedule topics that a link mirrors, and whose promotion can still be canceled. */
+    static List<String> onStandby(ClusterImage image, UUID link) {
+        return image.copies().ownedBy(link).stream()
+                .filter(copy -> copy.state() == CopyState.COPYING || copy.state() == CopyState.CATCHING_UP)
+                .map(CopySet::name)
+                .filter(name -> scheduleTopic(image, name).isPresent())
+                .toList();
     }
 
     /** The step that is left after a promotion. */

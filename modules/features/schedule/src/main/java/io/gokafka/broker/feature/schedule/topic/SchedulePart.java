@@ -24,6 +24,9 @@ public final class SchedulePart implements MetadataPart {
         if (SETTINGS.stream().anyMatch(configs::containsKey)) {
             image.level().require(FeatureLevel.GUARDS, "schedule topics");
         }
+        if (configs.containsKey(ScheduledRecords.STANDBYS)) {
+            image.level().require(FeatureLevel.REMOVALS, ScheduledRecords.STANDBYS);
+        }
         Optional<String> target = ScheduledRecords.targetOf(configs);
         if (image.topic(topic)
                 .filter(before -> isScheduleTopic(before) != target.isPresent())

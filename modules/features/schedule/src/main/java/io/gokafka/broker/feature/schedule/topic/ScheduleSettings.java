@@ -33,7 +33,14 @@ public final class ScheduleSettings implements TopicSetting.Provider {
                         "USER@HOST",
                         "User whose permissions a schedule topic uses for delivery. The broker records whoever sets schedule.target, unless that is a super user.",
                         _ -> "",
-                        ScheduleSettings::checkOwner));
+                        ScheduleSettings::checkOwner),
+                new TopicSetting(
+                        ScheduledRecords.STANDBYS,
+                        DescribeConfig.Type.STRING,
+                        "a list that the brokers maintain",
+                        "Standby clusters that mirror a schedule topic. After an outage, delivery waits until they confirm that they have not taken over. Delete the setting to stop waiting.",
+                        _ -> "",
+                        (config, _) -> config));
     }
 
     /** Tools that copy a topic also write the empty default back. */

@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param defaults the topic settings of this broker's configuration file
  * @param delivers the broker's setting {@code schedule-delivery}
  */
-public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks, AppendGate gate, boolean delivers) {
+public record Targets(
+        Kernel kernel, TopicConfig defaults, AppendCheck checks, AppendGate gate, boolean delivers, Standbys standbys) {
     /** The target in a schedule topic's settings; empty while no ordinary topic has that name. */
     public Optional<Target> find(ClusterImage image, Map<String, String> configs) {
         return ordinaryTarget(image, configs)
@@ -40,6 +41,12 @@ public record Targets(Kernel kernel, TopicConfig defaults, AppendCheck checks, A
         if (!delivers) {
             return Optional.of("broker " + kernel.self()
                     + " has schedule-delivery=false; restart the brokers without that setting");
+        }
+        Optional<String> standby = standbys.unconfirmed(schedules);
+        if (standby.isPresent()) {
+            return Optional.of("standby cluster " + Printable.text(standby.get())
+                    + " may have taken over while this cluster was down; if it has not and its link is not running, run 'gokafka topics alter "
+                    + schedules.name() + " --delete-config " + ScheduledRecords.STANDBYS + "'");
         }
         String name = ScheduledRecords.targetOf(schedules.configs()).orElseThrow();
         Optional<ClusterImage.Topic> target = ordinaryTarget(image, schedules.configs());
