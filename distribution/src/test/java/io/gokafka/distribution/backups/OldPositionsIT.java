@@ -1,32 +1,40 @@
 package io.gokafka.distribution.backups;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.request.FindCoordinator;
-import io.gokafka.api.request.RequestException;
-import io.gokafka.client.Consumer;
-import io.gokafka.client.ConsumerConfig;
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.request.ElectLeader;
+import io.gokafka.api.request.EndOfTerm;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.ListOffsets;
+import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.distribution.fixture.Kafka;
 import io.gokafka.tck.consensus.Await;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.consumer.CommitFailedException;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -39,8 +47,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Who may move a restored offset without being a group member. Each test has its own group, which the restore sets to 3 of 10. A new consumer that
- * seeks to 8 stands in for one that kept its old position and reconnected, because the broker cannot tell them apart.
+ * Positions from before a restore, held by consumers that are not group members. The backup has 10 records per topic and every group at 3, and the
+ * topics then grow to 25. {@code orders} has had several elections, is replaced under a running consumer and gets new records. {@code idle} is
+ * deleted and re-created first, and ends with the gap.
  */
 @NullMarked
 @Tag("ci")
@@ -48,15 +57,17 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 final class OldPositionsIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final TopicPartition IDLE = new TopicPartition("idle", 0);
     private static final long RESTORED = 3;
-    private static final long OLD = 8;
-    private static final long END = 10;
+    private static final int BACKUP_END = 10;
+    private static final int OLD_END = 25;
+    private static final List<Long> NEW_OFFSETS = List.of(25L, 26L, 27L);
     private static final Duration POLL = Duration.ofMillis(50);
-    private static final List<String> GROUPS =
-            List.of("plain", "transactional", "subscribed", "failover", "handed", "tool", "admin", "own", "reset");
 
     private TestCluster cluster;
     private Kafka kafka;
+    private KafkaConsumer<String, String> running;
+    private int oldEpoch;
 
     @BeforeAll
     void restore(@TempDir Path folder) throws Exception {
@@ -64,153 +75,142 @@ final class OldPositionsIT {
                 folder,
                 "object-store=" + Files.createDirectory(folder.resolve("store")).toUri());
         kafka = Kafka.of(cluster);
-        cluster.run("topics", "create", ORDERS.topic(), "--partitions", "1");
-        kafka.fill(ORDERS.topic(), 0, (int) END);
-        try (Admin admin = kafka.admin()) {
-            GROUPS.forEach(group -> alter(admin, group, RESTORED));
+        for (TopicPartition each : List.of(ORDERS, IDLE)) {
+            cluster.run("topics", "create", each.topic(), "--partitions", "1");
+            kafka.fill(each.topic(), 0, BACKUP_END);
         }
+        commit("replaying", ORDERS, new OffsetAndMetadata(RESTORED));
+        commit("behind", IDLE, new OffsetAndMetadata(RESTORED));
+        commit("caught-up", IDLE, new OffsetAndMetadata(BACKUP_END));
         cluster.run("backups", "create");
-        cluster.run("backups", "restore", "1", "--topics", ORDERS.topic(), "--replace");
+
+        for (int election = 0; election < 4; election++) {
+            moveLeader();
+        }
+        kafka.fill(ORDERS.topic(), 0, OLD_END - BACKUP_END);
+        kafka.fill(IDLE.topic(), 0, OLD_END - BACKUP_END);
+        running = assigned("running", "auto.offset.reset", "latest");
+        running.seek(ORDERS, OLD_END - 1);
+        oldEpoch = read(running, 1).getFirst().leaderEpoch().orElseThrow();
+        assertTrue(oldEpoch > 4, "epoch " + oldEpoch);
+
+        cluster.run("topics", "delete", IDLE.topic());
+        cluster.run("topics", "create", IDLE.topic(), "--partitions", "1");
+        kafka.fill(IDLE.topic(), 0, 1);
+        FutureTask<String> restore =
+                new FutureTask<>(() -> cluster.run("backups", "restore", "1", "--topics", "orders,idle", "--replace"));
+        Thread.startVirtualThread(restore);
+        Await.until("the restore ends", Kafka.TIMEOUT, () -> {
+            assertEquals(0, running.poll(POLL).count());
+            running.commitAsync();
+            return restore.isDone();
+        });
+        assertFalse(restore.get().contains("reuse offsets"), restore.get());
+        kafka.fill(ORDERS.topic(), 0, NEW_OFFSETS.size());
     }
 
     @AfterAll
     void stop() {
+        running.close();
         cluster.close();
     }
 
+    /** It has committed its old leader epoch all through the restore, which makes it ignore lower ones. */
     @Test
-    void aLagMonitorWithTheSameClientIdDoesNotAdmitAnOldPosition() {
-        try (var monitor = assigned("plain", "client.id", "shared");
-                var stale = assigned("plain", "client.id", "shared")) {
-            stale.seek(ORDERS, OLD);
-            assertEquals(RESTORED, committed(monitor));
-            assertThrows(CommitFailedException.class, stale::commitSync);
+    void aRunningConsumerReadsEveryNewRecordAndCommits() {
+        assertEquals(NEW_OFFSETS, readNewOffsets(running));
+        running.commitSync();
+        assertEquals(running.position(ORDERS), committed(running).offset());
+    }
 
-            readToTheEnd(stale);
-            assertEquals(RESTORED, committed(stale));
-            assertThrows(CommitFailedException.class, stale::commitSync);
-            assertThrows(
-                    CommitFailedException.class, () -> stale.commitSync(Map.of(ORDERS, new OffsetAndMetadata(END))));
-            assertEquals(RESTORED, committed(monitor));
-
-            stale.seek(ORDERS, committed(stale));
-            readToTheEnd(stale);
-            stale.commitSync();
-            assertEquals(END, committed(monitor));
+    @Test
+    void aCheckpointWithTheOldEpochResumesAtTheNewRecords() {
+        try (var consumer = assigned("checkpoint", "auto.offset.reset", "latest")) {
+            consumer.seek(ORDERS, new OffsetAndMetadata(OLD_END, Optional.of(oldEpoch), ""));
+            assertEquals(NEW_OFFSETS, readNewOffsets(consumer));
         }
     }
 
     @Test
-    void aTransactionCommitsOnlyOnceItsConsumerHasRewound() {
-        try (var consumer = assigned("transactional");
-                var producer = kafka.producer("transactional.id", "transactional")) {
-            producer.initTransactions();
-            consumer.seek(ORDERS, OLD);
-            for (int attempt = 0; attempt < 2; attempt++) {
-                assertEquals(RESTORED, committed(consumer));
-                assertThrows(CommitFailedException.class, () -> commit(producer, consumer.groupMetadata(), OLD));
-                producer.abortTransaction();
-            }
-
-            consumer.seek(ORDERS, committed(consumer));
-            readToTheEnd(consumer);
-            commit(producer, consumer.groupMetadata(), END);
-            assertEquals(END, committed(consumer));
-        }
-    }
-
-    /** Clients from before KIP-447 commit this way, and so do KafkaJS and Sarama. */
-    @Test
-    void aTransactionThatDoesNotNameItsMemberCommits() {
-        try (var member = kafka.consumer("group.id", "subscribed");
-                var outsider = assigned("subscribed");
-                var producer = kafka.producer("transactional.id", "subscribed")) {
-            producer.initTransactions();
-            member.subscribe(List.of(ORDERS.topic()));
-            readToTheEnd(member);
-
-            commit(producer, outsider.groupMetadata(), END);
-
-            assertEquals(END, committed(member));
-        }
-    }
-
-    @Test
-    void aConsumerThatStartedAtTheOffsetCommitsAfterItsCoordinatorCrashes() throws Exception {
-        try (GokafkaClient client = cluster.connect();
-                var consumer = assigned("failover", "client.id", "worker")) {
-            assertEquals(RESTORED, consumer.position(ORDERS));
-            consumer.commitSync();
-            readToTheEnd(consumer);
-            BrokerNode coordinator = cluster.node(
-                    client.ask(new FindCoordinator("failover")).coordinator().id());
-
-            coordinator.kill();
-            consumer.commitSync();
-
-            assertEquals(END, committed(consumer));
-            coordinator.start();
-            cluster.awaitInSync(coordinator);
-        }
-    }
-
-    /** Flink's source starts this way. */
-    @Test
-    void aConsumerMayGetItsStartFromAnAdminClient() {
-        try (Admin admin = kafka.admin();
-                var consumer = assigned("handed")) {
-            var byName = Map.of("handed", new ListConsumerGroupOffsetsSpec().topicPartitions(List.of(ORDERS)));
-            var offsets = Kafka.get(admin.listConsumerGroupOffsets(byName).partitionsToOffsetAndMetadata());
-            consumer.seek(ORDERS, Objects.requireNonNull(offsets.get(ORDERS)).offset());
-            readToTheEnd(consumer);
-
-            consumer.commitSync();
-
-            assertEquals(END, committed(consumer));
-        }
-    }
-
-    @Test
-    void operatorsCanResetTheOffset() {
-        try (Admin admin = kafka.admin();
-                Admin tool = Admin.create(kafka.config("client.id", "console"));
-                GokafkaClient client = cluster.connect()) {
-            alter(admin, "admin", OLD);
-            alter(tool, "tool", 1);
-            cluster.run("groups", "reset", "reset", "--topic", ORDERS.topic(), "--to-offset", "" + OLD);
-
-            for (String group : List.of("admin", "tool", "reset")) {
-                assertEquals(
-                        List.of(group.equals("tool") ? 1 : OLD),
-                        client.groups().offsets(group).values().stream()
-                                .map(offset -> offset.offset())
-                                .toList());
-            }
-        }
-    }
-
-    @Test
-    void gokafkasOwnConsumerFollowsTheSameRule() {
-        var partition = new io.gokafka.api.TopicPartition(ORDERS.topic(), 0);
-        ConsumerConfig config = ConsumerConfig.defaults().withGroup("own").withAutoCommit(false);
-        try (GokafkaClient client = cluster.connect();
-                Consumer stale = client.consumer(config);
-                Consumer restarted = client.consumer(config)) {
-            RequestException rejected =
-                    assertThrows(RequestException.class, () -> stale.commit(Map.of(partition, OLD)));
-            assertTrue(rejected.failure().message().contains("restart the consumer"), rejected.getMessage());
-
-            restarted.assign(List.of(partition));
-            Await.until(
-                    "the records arrive",
-                    Kafka.TIMEOUT,
-                    () -> !restarted.poll(POLL).isEmpty() && restarted.position(partition) == END);
-            restarted.commit();
-
+    void anEpochFromTheFutureEndsWhereTheBackupEnds() {
+        try (GokafkaClient client = cluster.connect()) {
             assertEquals(
-                    END,
-                    Objects.requireNonNull(client.groups().offsets("own").get(partition))
-                            .offset());
+                    BACKUP_END,
+                    client.ask(new EndOfTerm(ORDERS.topic(), 0, Fetch.ANY_TERM, oldEpoch))
+                            .endOffset());
+        }
+    }
+
+    @Test
+    void aConsumerRestartsFromAnOffsetCommittedWithTheOldEpoch() {
+        commit("restarted", ORDERS, new OffsetAndMetadata(OLD_END, Optional.of(oldEpoch), ""));
+        try (var consumer = assigned("restarted", "auto.offset.reset", "none")) {
+            assertEquals(Optional.empty(), committed(consumer).leaderEpoch());
+            assertEquals(NEW_OFFSETS, readNewOffsets(consumer));
+        }
+    }
+
+    @Test
+    void anOldPositionCommitsAndAResetBringsBackTheBackupsOffset() {
+        try (var consumer = assigned("replaying");
+                var producer = kafka.producer("transactional.id", "replaying")) {
+            assertEquals(RESTORED, committed(consumer).offset());
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.sendOffsetsToTransaction(Map.of(ORDERS, new OffsetAndMetadata(OLD_END)), consumer.groupMetadata());
+            producer.commitTransaction();
+            assertEquals(OLD_END, committed(consumer).offset());
+
+            String preview = cluster.attempt("groups", "reset", "replaying", "--to-backup", "1", "--dry-run")
+                    .toString();
+            assertTrue(preview.contains("would reread 7 records"), preview);
+            cluster.run("groups", "reset", "replaying", "--to-backup", "1");
+            assertEquals(RESTORED, read(consumer, 1).getFirst().offset());
+        }
+    }
+
+    @Test
+    void lagDoesNotCountTheGap() {
+        Map.of("behind", BACKUP_END - RESTORED, "caught-up", 0L).forEach((group, lag) -> {
+            String described = cluster.run("groups", "describe", group);
+            assertTrue(described.matches("(?s).*idle +0 +\\d+ +" + OLD_END + " +" + lag + " .*"), described);
+            String metric = "kafka_consumergroup_lag{consumergroup=\"" + group + "\",partition=\"0\",topic=\"idle\"} "
+                    + lag + "\n";
+            Await.until(metric, Kafka.TIMEOUT, () -> metrics().contains(metric));
+        });
+    }
+
+    @Test
+    void aFetchAtATrailingGapWaitsForRecords() {
+        Duration maxWait = Duration.ofMillis(300);
+        Fetch.Partition gap = new Fetch.Partition(IDLE.topic(), 0, BACKUP_END, 1 << 20);
+        try (GokafkaClient client = cluster.connect()) {
+            client.topics().offset(new io.gokafka.api.TopicPartition(IDLE.topic(), 0), new ListOffsets.Query.Latest());
+            long start = System.nanoTime();
+            client.ask(new Fetch(List.of(gap), 1, 1 << 20, maxWait, false)).close();
+            assertTrue(System.nanoTime() - start >= maxWait.toNanos());
+        }
+    }
+
+    private String metrics() {
+        try (InputStream page = URI.create("http://" + cluster.node(0).http() + "/metrics?cluster=true")
+                .toURL()
+                .openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void moveLeader() {
+        try (GokafkaClient client = cluster.connect()) {
+            BrokerNode leader = cluster.leader(ORDERS.topic(), 0);
+            List<BrokerId> replicas = cluster.nodes().stream()
+                    .sorted(Comparator.comparing(leader::equals))
+                    .map(node -> new BrokerId(node.id()))
+                    .toList();
+            client.ask(new ReassignPartition(ORDERS.topic(), 0, Optional.of(replicas)));
+            client.ask(new ElectLeader(ORDERS.topic(), 0));
         }
     }
 
@@ -220,26 +220,29 @@ final class OldPositionsIT {
         return consumer;
     }
 
-    private static void readToTheEnd(KafkaConsumer<String, String> consumer) {
-        Await.until(
-                "the records arrive",
-                Kafka.TIMEOUT,
-                () -> !consumer.poll(POLL).isEmpty() && consumer.position(ORDERS) == END);
+    private static List<ConsumerRecord<String, String>> read(KafkaConsumer<String, String> consumer, int count) {
+        List<ConsumerRecord<String, String>> records = new ArrayList<>();
+        Await.until(() -> count + " records arrive: " + records, Kafka.TIMEOUT, () -> {
+            consumer.poll(POLL).forEach(records::add);
+            return records.size() >= count;
+        });
+        return records;
     }
 
-    private static long committed(KafkaConsumer<String, String> consumer) {
-        return Objects.requireNonNull(consumer.committed(Set.of(ORDERS)).get(ORDERS))
-                .offset();
+    private static List<Long> readNewOffsets(KafkaConsumer<String, String> consumer) {
+        return read(consumer, NEW_OFFSETS.size()).stream()
+                .map(ConsumerRecord::offset)
+                .toList();
     }
 
-    private static void commit(KafkaProducer<String, String> producer, ConsumerGroupMetadata group, long offset) {
-        producer.beginTransaction();
-        producer.sendOffsetsToTransaction(Map.of(ORDERS, new OffsetAndMetadata(offset)), group);
-        producer.commitTransaction();
+    private static OffsetAndMetadata committed(KafkaConsumer<String, String> consumer) {
+        return Objects.requireNonNull(consumer.committed(Set.of(ORDERS)).get(ORDERS));
     }
 
-    private static void alter(Admin admin, String group, long offset) {
-        Kafka.get(admin.alterConsumerGroupOffsets(group, Map.of(ORDERS, new OffsetAndMetadata(offset)))
-                .all());
+    private void commit(String group, TopicPartition partition, OffsetAndMetadata offset) {
+        try (Admin admin = kafka.admin()) {
+            Kafka.get(admin.alterConsumerGroupOffsets(group, Map.of(partition, offset))
+                    .all());
+        }
     }
 }

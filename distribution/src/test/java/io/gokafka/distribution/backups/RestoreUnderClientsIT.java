@@ -106,6 +106,8 @@ final class RestoreUnderClientsIT {
                 KafkaConsumer<String, String> listening =
                         kafka.consumer("group.id", "listening", "group.protocol", "consumer");
                 KafkaConsumer<String, String> late = kafka.consumer("group.id", "late", "enable.auto.commit", true);
+                KafkaConsumer<String, String> assigned =
+                        kafka.consumer("group.id", "assigned", "enable.auto.commit", true);
                 KafkaShareConsumer<String, String> worker = new KafkaShareConsumer<>(
                         kafka.config("group.id", "queue"), new StringDeserializer(), new StringDeserializer())) {
             classic.subscribe(List.of(topic));
@@ -115,6 +117,8 @@ final class RestoreUnderClientsIT {
             late.subscribe(List.of(topic));
             polls.put("late", () -> late.poll(POLL));
             worker.subscribe(List.of(topic));
+            assigned.assign(List.of(new TopicPartition(topic, 0)));
+            polls.put("assigned", () -> assigned.poll(POLL));
             polls.put("classic", () -> classic.poll(POLL));
             polls.put("consumer", () -> consumer.poll(POLL));
             awaitSeen(write(kafka, topic, "meanwhile", 10));
@@ -136,9 +140,10 @@ final class RestoreUnderClientsIT {
             assertTrue(
                     restore.get().contains("reread later records: classic in orders, consumer in orders"),
                     restore.get());
-            awaitSeen(unread, "late");
+            awaitSeen(unread, "late", "assigned");
             awaitSeen(write(kafka, topic, "after", 3));
             assertFalse(seen.getOrDefault("late", Set.of()).contains("unread19"));
+            assigned.commitSync();
             seen.forEach((group, values) -> assertFalse(values.contains("done2"), group));
         }
     }

@@ -13,16 +13,17 @@ public final class ConsumerLag {
     private ConsumerLag() {}
 
     /**
-     * The number of offsets that the group can still read. Deleted records do not count. The arguments need not be read at the same
+     * The number of offsets that the group can still read. Deleted records and a restore's gaps do not count. The arguments need not be read at the same
      * instant.
      *
      * @param committed the group's committed offset; negative if there is none, in which case all records count
      * @param logStart the log start offset
      * @param highWatermark the offset after the last committed record
+     * @param gaps the partition's gaps
      * @return 0 or more
      */
-    public static long of(long committed, long logStart, long highWatermark) {
-        return Math.max(0, highWatermark - Math.max(committed, logStart));
+    public static long of(long committed, long logStart, long highWatermark, List<OffsetGap> gaps) {
+        return OffsetGap.countOutside(gaps, Math.max(committed, logStart), highWatermark);
     }
 
     /**

@@ -11,25 +11,13 @@ import java.util.Optional;
  * @param member the member that commits; empty for a group without members (a consumer with its own assignment, an operator)
  * @param offsets the offsets; those of other partitions stay
  * @param transaction the transaction with which they take effect; empty: they do at once
- * @param fromConsumer whether the offsets are a consumer's positions rather than an operator's reset. Such a commit fails with {@code
- *     UNKNOWN_MEMBER} if it would advance a restored offset at which the consumer has not started reading. Implied by a member or a transaction
  */
 public record CommitOffsets(
         String group,
         Optional<Member> member,
         Map<TopicPartition, CommittedOffset> offsets,
-        Optional<InTransaction> transaction,
-        boolean fromConsumer)
+        Optional<InTransaction> transaction)
         implements Request<CommitOffsets.Result> {
-    /** A commit that counts as a reset unless it has a member or a transaction. */
-    public CommitOffsets(
-            String group,
-            Optional<Member> member,
-            Map<TopicPartition, CommittedOffset> offsets,
-            Optional<InTransaction> transaction) {
-        this(group, member, offsets, transaction, false);
-    }
-
     /** Outside of transactions. */
     public CommitOffsets(String group, Optional<Member> member, Map<TopicPartition, CommittedOffset> offsets) {
         this(group, member, offsets, Optional.empty());
@@ -41,7 +29,7 @@ public record CommitOffsets(
 
     /** The same commit for other offsets. */
     public CommitOffsets withOffsets(Map<TopicPartition, CommittedOffset> others) {
-        return new CommitOffsets(group, member, others, transaction, fromConsumer);
+        return new CommitOffsets(group, member, others, transaction);
     }
 
     @Override

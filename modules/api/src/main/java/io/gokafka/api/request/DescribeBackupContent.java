@@ -1,6 +1,8 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.TopicPartition;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Lists the topics and groups of a backup that the client may describe. Fails with {@code UNKNOWN_BACKUP} or {@code OBJECT_STORE_FAILED}.
@@ -29,10 +31,17 @@ public record DescribeBackupContent(String backup, String store, int fromGroup)
      *
      * @param isQueue whether the group is a share group
      * @param topics the topics in which the group has positions
+     * @param offsets the group's committed offsets, or a share group's start offsets
      */
-    public record Group(String name, boolean isQueue, List<String> topics) {
+    public record Group(String name, boolean isQueue, List<String> topics, Map<TopicPartition, Long> offsets) {
         public Group {
             topics = List.copyOf(topics);
+            offsets = Copies.of(offsets);
+        }
+
+        /** A group without offsets. */
+        public Group(String name, boolean isQueue, List<String> topics) {
+            this(name, isQueue, topics, Map.of());
         }
     }
 

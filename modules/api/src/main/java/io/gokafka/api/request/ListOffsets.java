@@ -1,5 +1,8 @@
 package io.gokafka.api.request;
 
+import io.gokafka.api.OffsetGap;
+import java.util.List;
+
 /**
  * Finds an offset of a partition.
  *
@@ -61,8 +64,19 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
      * @param timestamp that record's timestamp, milliseconds since 1970; -1 when it was not looked at or there is no record
      * @param term the term in which the record at the offset was appended; -1 when there is none
      * @param exact whether it is that record; if not, it is one of the same batch, which the broker cannot look into
+     * @param gaps for {@link Query.Latest}, the offsets that restores have skipped in this partition, in ascending order; otherwise empty
      */
-    public record Result(long offset, long timestamp, long term, boolean exact) implements Response {
+    public record Result(long offset, long timestamp, long term, boolean exact, List<OffsetGap> gaps)
+            implements Response {
+        public Result {
+            gaps = List.copyOf(gaps);
+        }
+
+        /** A result without gaps. */
+        public Result(long offset, long timestamp, long term, boolean exact) {
+            this(offset, timestamp, term, exact, List.of());
+        }
+
         /** The very offset. */
         public Result(long offset, long timestamp, long term) {
             this(offset, timestamp, term, true);

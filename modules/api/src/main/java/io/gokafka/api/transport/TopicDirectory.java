@@ -28,6 +28,14 @@ public interface TopicDirectory {
     /** The topic with this ID; empty once it is deleted, even if a new topic has the same name. */
     Optional<Topic> find(UUID id);
 
+    /**
+     * Whether clients may be told this term as a leader epoch. A restore starts the terms over, and Kafka's clients ignore a leader whose epoch is
+     * below one that they have seen or committed, so the terms are withheld until they reach those of the replaced topic.
+     */
+    default boolean mayAdvertiseTerm(UUID topic, long term) {
+        return true;
+    }
+
     /** Where a reader in a rack should read a partition. */
     default ReadAdvice advise(String topic, int partition, String rack) {
         return new ReadAdvice.Leader();

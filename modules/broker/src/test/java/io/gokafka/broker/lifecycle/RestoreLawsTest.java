@@ -1,7 +1,10 @@
 package io.gokafka.broker.lifecycle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.DeadLetter;
 import io.gokafka.api.record.ScheduledRecords;
@@ -16,8 +19,10 @@ import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateBackup;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.ListOffsets;
@@ -48,6 +53,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -98,15 +104,54 @@ final class RestoreLawsTest {
                     List.of(),
                     false,
                     hasClients));
-            Await.until(
-                    "the restore ends",
-                    () -> target.retry(new DescribeBackups())
-                            .restore()
-                            .filter(restore -> restore.stage() == DescribeBackups.Stage.DONE)
-                            .isPresent());
-
+            assertTrue(awaitRestore(target).contains("may reuse offsets"));
             assertEquals(original, observe(target));
         }
+    }
+
+    @Test
+    void aRestoreReusesNoOffsetAndAQueueDoesNotCountTheGap() throws IOException {
+        try (WholeBrokers cluster = start("own")) {
+            String queue = "billing";
+            cluster.retry(new CreateTopic(queue, 1, 1, Map.of(), false));
+            cluster.produce(queue, 0, TestBatches.plain("a", "b"));
+            cluster.retry(new FindCoordinator(queue));
+            cluster.retry(new AlterShareOffsets(queue, Map.of(new TopicPartition(queue, 0), 1L)));
+            long ticket = cluster.retry(new CreateBackup(false)).ticket();
+            Await.until(
+                    "the backup ends",
+                    () -> cluster.retry(new DescribeBackups()).goodTicket() >= ticket);
+            cluster.produce(queue, 0, TestBatches.plain("c", "d", "e"));
+            cluster.retry(new DeleteTopic(queue));
+
+            cluster.ask(new RestoreBackup(UUID.randomUUID(), "1", "", List.of(queue), "", 0, false, false));
+            assertFalse(awaitRestore(cluster).contains("may reuse offsets"));
+            cluster.produce(queue, 0, TestBatches.plain("f"));
+            ListOffsets.Result end = cluster.retry(new ListOffsets(queue, 0, new ListOffsets.Query.Latest()));
+            assertEquals(6, end.offset());
+            assertEquals(List.of(new OffsetGap(2, 5)), end.gaps());
+            assertEquals(
+                    2,
+                    cluster.retry(new DescribeShareOffsets(queue, Optional.empty()))
+                            .partitions()
+                            .getFirst()
+                            .lag());
+        }
+    }
+
+    /** Returns the restore's notes. */
+    private static String awaitRestore(WholeBrokers cluster) {
+        Await.until(
+                "the restore ends",
+                () -> cluster.retry(new DescribeBackups())
+                        .restore()
+                        .filter(restore -> restore.stage() == DescribeBackups.Stage.DONE)
+                        .isPresent());
+        return cluster.retry(new DescribeBackups())
+                .restore()
+                .orElseThrow()
+                .notes()
+                .toString();
     }
 
     private String store(String name) throws IOException {

@@ -108,7 +108,8 @@ final class MetadataPartsTest {
             ClusterImage.Topic restored = image.topic("restored").orElseThrow();
             ClusterImage.Topic paused = image.topic("paused").orElseThrow();
             assertThrows(RequestException.class, () -> image.refuseIfNotServed(restored));
-            assertThrows(RequestException.class, () -> TopicDecisions.delete(state, new DeleteTopic("restored")));
+            assertThrows(
+                    RequestException.class, () -> TopicDecisions.delete(state, new DeleteTopic("restored"), List.of()));
             assertEquals("-1", image.configsOf(restored, A).get("retention.ms"));
             assertEquals("-1", image.configsOf(paused, A).get("retention.ms"));
             image.refuseIfNotServed(paused);

@@ -112,7 +112,7 @@ final class Committer {
             Deadline deadline) {
         Optional<CommitOffsets.Member> member = identity.current();
         try {
-            store(new CommitOffsets(group, member, offsets, transaction, member.isEmpty()), deadline);
+            store(new CommitOffsets(group, member, offsets, transaction), deadline);
         } catch (RequestException e) {
             // The epoch may have moved on between the coordinator's answer to a heartbeat and our hearing of it.
             boolean late = e.code() == ErrorCode.STALE_MEMBER_EPOCH || e.code() == ErrorCode.FENCED_MEMBER_EPOCH;

@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
  * The partitions that have a replica on this broker, and which of them are offline.
  *
- * <p>Threading: thread-safe; only the {@link PartitionHost} modifies it.
+ * <p>Threading: thread-safe; only the {@link PartitionHost} adds and removes partitions.
  */
 public final class HostedPartitions implements LocalPartitions {
     private final Map<PartitionKey, HostedPartition> byKey = new ConcurrentHashMap<>();
@@ -28,6 +29,7 @@ public final class HostedPartitions implements LocalPartitions {
     private final Absences absences = new Absences();
     private final ReplicaReports reports;
     private final Map<PartitionKey, LeaderHistory> histories = new ConcurrentHashMap<>();
+    private final Map<UUID, Long> closedUntil = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
     private final Arrivals arrivals = new Arrivals();
     private final ChangedPartitions changedPartitions = new ChangedPartitions();
@@ -97,6 +99,19 @@ public final class HostedPartitions implements LocalPartitions {
         } else {
             compacted.remove(key);
         }
+    }
+
+    /** Keeps clients from a topic that is about to be deleted. */
+    public void closeToClients(UUID topic, Duration duration) {
+        long now = nanos.getAsLong();
+        closedUntil.values().removeIf(deadline -> now - deadline >= 0);
+        closedUntil.put(topic, now + duration.toNanos());
+    }
+
+    /** Whether {@link #closeToClients} is in effect for a topic; cheap. */
+    public boolean isClosedToClients(UUID topic) {
+        Long deadline = closedUntil.get(topic);
+        return deadline != null && nanos.getAsLong() - deadline < 0;
     }
 
     /** The partitions that are assigned to this broker but offline. */

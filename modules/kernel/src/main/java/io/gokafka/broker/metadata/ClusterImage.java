@@ -37,6 +37,7 @@ import java.util.UUID;
  * @param copies the topics that a feature fills from a source
  * @param deletedTopics the most recently deleted topics. Absence from {@code topics} does not prove a deletion, because metadata may have
  *     been lost
+ * @param usedOffsets the offsets that restores must not reuse
  * @param brokerConfigs the dynamic broker settings
  * @param pausedRetention the topics whose retention is paused
  * @param parts the features' state; see {@link #part}
@@ -58,6 +59,7 @@ public record ClusterImage(
         List<DescribeThrottles.Throttle> throttles,
         Copies copies,
         Set<UUID> deletedTopics,
+        UsedOffsets usedOffsets,
         BrokerConfigs brokerConfigs,
         Set<UUID> pausedRetention,
         List<Object> parts,
@@ -89,6 +91,7 @@ public record ClusterImage(
                 List.of(),
                 Copies.NONE,
                 Set.of(),
+                UsedOffsets.NONE,
                 BrokerConfigs.NONE,
                 Set.of(),
                 List.of(),

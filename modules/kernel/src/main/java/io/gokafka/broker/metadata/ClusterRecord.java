@@ -2,6 +2,7 @@ package io.gokafka.broker.metadata;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.DescribeThrottles;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.QuotaEntity;
@@ -118,6 +119,29 @@ public sealed interface ClusterRecord {
 
     /** Deletes a topic. */
     record TopicDeleted(UUID id) implements ClusterRecord {}
+
+    /** Remembers the end offset of each partition of a topic that is being deleted, and their highest term. See {@link UsedOffsets}. */
+    record EndsKept(String topic, List<Long> ends, long term) implements ClusterRecord {
+        public EndsKept {
+            ends = List.copyOf(ends);
+        }
+
+        long end(int partition) {
+            return partition < ends.size() ? ends.get(partition) : 0;
+        }
+    }
+
+    /**
+     * Marks a new topic as created by a restore.
+     *
+     * @param gaps for each partition, its gaps in ascending order. The last one, which may be empty, begins where the backup ends
+     * @param replacedTerm the highest known term of the deleted topics with its name, or 0
+     */
+    record TopicRestored(UUID topic, List<List<OffsetGap>> gaps, long replacedTerm) implements ClusterRecord {
+        public TopicRestored {
+            gaps = List.copyOf(gaps);
+        }
+    }
 
     /**
      * Sets a partition's target replicas, preferred leader first, without starting a reassignment or changing the replication factor.

@@ -165,6 +165,8 @@ public final class ClusterRecordCodec {
                 writeConfigs(out, r.configs());
                 yield RecordKind.BROKER_CONFIGURED;
             }
+            case ClusterRecord.EndsKept r -> UsedOffsetsState.write(r, out);
+            case ClusterRecord.TopicRestored r -> UsedOffsetsState.write(r, out);
             case ClusterRecord.ThrottleSet r -> ThrottleRecords.write(r, out);
             case ClusterRecord.DrainSet r -> {
                 out.writeUTF(r.broker().value());
@@ -220,6 +222,8 @@ public final class ClusterRecordCodec {
             case BROKER_CONFIGURED ->
                 new ClusterRecord.BrokerConfigured(
                         Optional.of(in.readUTF()).filter(id -> !id.isEmpty()).map(BrokerId::new), readConfigs(in));
+            case ENDS_KEPT -> UsedOffsetsState.readEnds(in);
+            case TOPIC_RESTORED -> UsedOffsetsState.readRestored(in);
             case THROTTLE_SET -> ThrottleRecords.read(in);
             case DRAIN_SET -> new ClusterRecord.DrainSet(readId(in), in.readBoolean());
             case LOSS_SET -> new ClusterRecord.LossSet(readId(in), in.readBoolean());

@@ -93,6 +93,8 @@ public final class ClusterState implements ReplicatedState {
 
     private MetadataParts parts;
 
+    private UsedOffsetsState usedOffsets = new UsedOffsetsState();
+
     /** The feature level of the last {@link LevelRaised} record, or the base level if there is none. */
     private FeatureLevel level = FeatureLevel.BASE;
 
@@ -170,6 +172,7 @@ public final class ClusterState implements ReplicatedState {
                     throttles,
                     guarded.copies(),
                     deleted.view(),
+                    usedOffsets.view(),
                     brokerConfigs,
                     guarded.paused(),
                     parts.views(),
@@ -210,6 +213,8 @@ public final class ClusterState implements ReplicatedState {
             case TopicConfigured r -> change(r.topic(), topic -> TopicChanges.configure(topic, r));
             case ClusterRecord.DelayLowered r -> change(r.topic(), topic -> TopicChanges.lowerDelay(topic, r));
             case TopicDeleted r -> deleteTopic(r.id());
+            case ClusterRecord.EndsKept r -> usedOffsets.apply(r);
+            case ClusterRecord.TopicRestored r -> usedOffsets.apply(r, names.containsKey(r.topic()));
             case ReplicasAssigned r -> change(r.topic(), topic -> TopicChanges.assign(topic, r));
             case ReplicasMoved r -> change(r.topic(), topic -> TopicChanges.move(topic, r));
             case LeaderChanged r -> changeLeader(r);
@@ -237,6 +242,7 @@ public final class ClusterState implements ReplicatedState {
         if (name != null) {
             topics.remove(name);
             guarded.topicDeleted(id);
+            usedOffsets.topicDeleted(id);
             leaders.keySet().removeIf(k -> k.topic().equals(id));
         }
     }
@@ -283,6 +289,7 @@ public final class ClusterState implements ReplicatedState {
         List<ClusterRecord> records = new ArrayList<>(brokers.values());
         records.addAll(deleted.records());
         topics.values().forEach(topic -> records.addAll(TopicChanges.of(topic)));
+        records.addAll(usedOffsets.records());
         leaders.forEach((k, l) -> records.add(new LeaderChanged(k.topic(), k.partition(), l.broker(), l.term())));
         records.add(new ProducerIdsTaken(nextProducerId));
         if (level != FeatureLevel.BASE) {
@@ -329,6 +336,7 @@ public final class ClusterState implements ReplicatedState {
         unread.clear();
         parts = new MetadataParts(installed);
         deleted.clear();
+        usedOffsets = new UsedOffsetsState();
         security.clear();
         racks.clear();
         level = FeatureLevel.BASE;

@@ -91,8 +91,11 @@ public interface MetadataAccess {
     /**
      * Like {@link #createCopy}, but accepts fewer brokers than the replication factor and adds the missing replicas as brokers join. The
      * caller must have checked the {@link TopicPlan} of all its topics, so that no limit stops it halfway.
+     *
+     * @param storedEnds the end of each partition in the backup, from which {@link UsedOffsets} derives the new topic's gaps
      */
-    CompletableFuture<TopicCreated> createCopyOnFewerBrokers(CreateTopic request, UUID owner, UUID storedTopic);
+    CompletableFuture<TopicCreated> createCopyOnFewerBrokers(
+            CreateTopic request, UUID owner, UUID storedTopic, List<Long> storedEnds);
 
     /** Grows a copy to {@code total} partitions, unless its promotion can no longer be cancelled. */
     CompletableFuture<CreatePartitions.Result> growCopy(UUID topic, int total);

@@ -36,6 +36,8 @@ public enum RecordKind {
     BROKER_CONFIGURED(35, 1, FeatureLevel.BROKER_CONFIGS),
     DELAY_LOWERED(36, 1, FeatureLevel.BROKER_CONFIGS),
     RETENTION_PAUSED(40, 1, FeatureLevel.BACKUPS),
+    ENDS_KEPT(50, 1, FeatureLevel.REMOVALS),
+    TOPIC_RESTORED(51, 1, FeatureLevel.REMOVALS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

@@ -32,6 +32,7 @@ final class ClusterHandlers {
     private final MetadataBarrier barrier;
     private final MetadataLeader leader;
     private final TopicCreation creation;
+    private final TopicDeletion deletion;
     private final MutationCount mutations;
     private final InternalTopics internalTopics;
     private final BrokerRemoval removal;
@@ -46,6 +47,7 @@ final class ClusterHandlers {
         this.metadata = kernel.metadata();
         this.leader = kernel.leader();
         this.creation = kernel.topicCreation();
+        this.deletion = new TopicDeletion(kernel);
         this.mutations = MutationCount.of(kernel);
         this.internalTopics = kernel.internalTopics();
         this.removal = removal;
@@ -56,7 +58,7 @@ final class ClusterHandlers {
 
     void addTo(RequestRouter router) {
         router.add(CreateTopic.class, mutations.counting(this::createTopic));
-        router.add(DeleteTopic.class, mutations.counting(this::deleteTopic));
+        router.add(DeleteTopic.class, mutations.counting(deletion::delete));
         router.add(CreatePartitions.class, mutations.counting(creation::addPartitions));
         router.addBlocking(AlterTopicConfig.class, this::alterConfig);
         new ReassignmentHandlers(metadata, leader, barrier).addTo(router);
@@ -76,11 +78,6 @@ final class ClusterHandlers {
         return new CreateTopic.Result(directory.describe(metadata.image()
                 .topic(request.name())
                 .orElseThrow(() -> new RequestException(ErrorCode.NO_LEADER, "the topic has not been created yet"))));
-    }
-
-    private DeleteTopic.Result deleteTopic(DeleteTopic request, RequestContext context) throws InterruptedException {
-        return barrier.change(
-                request, () -> metadata.deleteTopic(request).thenApply(_ -> new DeleteTopic.Result()), context);
     }
 
     private AlterTopicConfig.Result alterConfig(AlterTopicConfig request, RequestContext context)

@@ -29,18 +29,15 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
 
     private final TopicLookup lookup;
     private final Failures failures;
-    private final FetchObservers observers;
 
-    FetchHandler(TopicLookup lookup, Failures failures, FetchObservers observers) {
+    FetchHandler(TopicLookup lookup, Failures failures) {
         this.lookup = lookup;
         this.failures = failures;
-        this.observers = observers;
     }
 
     @Override
     public Fetch.Result answer(Fetch request, RequestContext context) throws InterruptedException {
         check(request);
-        observers.beforeFetch(request, context);
         lookup.awaitOpened(request.partitions());
         if (request.maxWait().isPositive()) {
             try (WatchedPartitions watched = new WatchedPartitions(lookup, failures)) {

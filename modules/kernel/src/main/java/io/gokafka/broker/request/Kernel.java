@@ -45,9 +45,6 @@ public interface Kernel {
     /** Handles requests without checking permissions. */
     RequestRouter router();
 
-    /** Sees which offsets clients read from. */
-    FetchObservers fetchObservers();
-
     /** Users, ACLs and quotas. */
     BrokerSecurity security();
 

@@ -1,5 +1,6 @@
 package io.gokafka.broker.request;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.DeleteRecords;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.DescribeProducers;
@@ -20,6 +21,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles single-partition requests other than produce and fetch, and requests about the logs of all partitions. */
@@ -50,21 +52,42 @@ final class PartitionHandlers {
     }
 
     void addTo(RequestRouter router) {
-        router.add(ListOffsets.class, (BlockingHandler<ListOffsets, ListOffsets.Result>)
-                (request, context) -> request.topic().equals(MetadataLogEnds.TOPIC)
-                        ? metadata.answer(request, context)
-                        : led(request.topic(), request.partition(), request.term())
-                                .reader()
-                                .offset(request.query(), request.isolation()));
-        router.add(EndOfTerm.class, (BlockingHandler<EndOfTerm, EndOfTerm.Result>)
-                (request, context) -> led(request.topic(), request.partition(), request.currentTerm())
-                        .reader()
-                        .endOfTerm(request.term()));
+        router.add(ListOffsets.class, (BlockingHandler<ListOffsets, ListOffsets.Result>) (request, context) ->
+                request.topic().equals(MetadataLogEnds.TOPIC) ? metadata.answer(request, context) : offset(request));
+        router.addBlocking(EndOfTerm.class, (request, _) -> endOfTerm(request));
         router.add(DescribeProducers.class, (BlockingHandler<DescribeProducers, DescribeProducers.Result>)
                 (request, context) -> producers(led(request.topic(), request.partition())));
         router.add(DeleteRecords.class, this::deleteRecords);
         router.add(DescribeLogs.class, (BlockingHandler<DescribeLogs, DescribeLogs.Result>)
                 (request, context) -> describeLogs(request));
+    }
+
+    private ListOffsets.Result offset(ListOffsets request) throws InterruptedException {
+        ListOffsets.Result found = led(request.topic(), request.partition(), request.term())
+                .reader()
+                .offset(request.query(), request.isolation());
+        if (!(request.query() instanceof ListOffsets.Query.Latest)) {
+            return found;
+        }
+        UUID topic = lookup.topicOf(request.topic(), request.partition()).id();
+        return new ListOffsets.Result(
+                found.offset(),
+                found.timestamp(),
+                found.term(),
+                found.exact(),
+                lookup.usedOffsets().gaps(topic, request.partition()));
+    }
+
+    private EndOfTerm.Result endOfTerm(EndOfTerm request) throws InterruptedException {
+        HostedPartition partition = led(request.topic(), request.partition(), request.currentTerm());
+        UUID topic = lookup.topicOf(request.topic(), request.partition()).id();
+        return partition
+                .reader()
+                .endOfTerm(
+                        request.term(),
+                        lookup.usedOffsets()
+                                .afterRestored(topic, request.partition())
+                                .map(OffsetGap::from));
     }
 
     private HostedPartition led(String topic, int number) throws InterruptedException {

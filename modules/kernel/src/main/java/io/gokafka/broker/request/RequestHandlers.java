@@ -94,7 +94,7 @@ public final class RequestHandlers {
                 Produce.class,
                 new ProduceHandler(
                         lookup, (request, client) -> kernel.security().checkCondition(request, client, router)));
-        FetchHandler fetch = new FetchHandler(lookup, failures, kernel.fetchObservers());
+        FetchHandler fetch = new FetchHandler(lookup, failures);
         topics.watchBy(() -> new WatchedPartitions(lookup, failures));
         ClientQuotas quotas = kernel.security().quotas();
         router.add(Fetch.class, (request, context) -> fetch.handle(quotas.limit(request, context), context));

@@ -1,5 +1,6 @@
 package io.gokafka.broker.request;
 
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.transport.FetchWatch;
 import io.gokafka.api.transport.ReadAdvice;
 import io.gokafka.api.transport.TopicDirectory;
@@ -37,6 +38,12 @@ public final class TopicIndex implements TopicDirectory {
     @Override
     public Optional<Topic> find(UUID id) {
         return images.get().topic(id).map(TopicIndex::describe);
+    }
+
+    @Override
+    public boolean mayAdvertiseTerm(UUID topic, long term) {
+        // After an unclean election, clients need the epoch to detect the truncation.
+        return term >= images.get().usedOffsets().replacedTerm(topic) || ReplicaGroup.wasLedAloneBetween(0, term);
     }
 
     private static Topic describe(ClusterImage.Topic topic) {

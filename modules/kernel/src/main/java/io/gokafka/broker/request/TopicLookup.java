@@ -9,6 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
+import io.gokafka.broker.metadata.UsedOffsets;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import java.time.Duration;
@@ -75,6 +76,9 @@ final class TopicLookup {
     /** Looks up by topic ID, because a replica of a deleted topic with the same name may still be here. */
     HostedPartition hosted(ClusterImage.Topic topic, int partition) {
         metadata.image().refuseIfNotServed(topic);
+        if (hosted.isClosedToClients(topic.id())) {
+            throw new RequestException(ErrorCode.NO_LEADER, "topic '" + topic.name() + "' is being deleted");
+        }
         return hosted.find(new PartitionKey(topic.id(), partition))
                 .orElseThrow(() -> failures.notLeader(directory.leader(topic.name(), partition)));
     }
@@ -122,6 +126,10 @@ final class TopicLookup {
         if (found.isPresent()) {
             leaderChange.awaitSuccessor(key.orElseThrow(), found.get().replica());
         }
+    }
+
+    UsedOffsets usedOffsets() {
+        return metadata.image().usedOffsets();
     }
 
     /** See {@link ClusterImage#isInternal}. */

@@ -124,7 +124,7 @@ final class RequestRouterTest {
     void aReplicaOfADeletedTopicIsNotThatOfTheNextTopicOfTheName() {
         world.produce("t", 0, plain("a"));
         world.host().close(); // what it hosts stays as it is
-        Await.result(world.metadata.deleteTopic(new DeleteTopic("t")));
+        Await.result(world.metadata.deleteTopic(new DeleteTopic("t"), List.of()));
         Await.result(world.metadata.createTopic(new CreateTopic("t", 1, 1, Map.of(), false)));
         assertEquals(Optional.empty(), described("t").leader());
         assertEquals(ErrorCode.NO_LEADER, refusal(produce("t", 0)));

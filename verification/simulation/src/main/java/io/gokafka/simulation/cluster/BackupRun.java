@@ -9,7 +9,7 @@ import java.util.Map;
  * Asks for backups all the time under the faults of the whole-broker simulation. The store is slow, loses answers and
  * flips bits. Every listed backup must verify. Then up to three backups are restored, the first of them under faults.
  * Each transaction must be whole or absent, and each input below the restored offset must have its result
- * ({@code check/RestoredCluster}). An old position must not overwrite a restored offset ({@link StandaloneConsumer}).
+ * ({@code check/RestoredCluster}). A restore must not reuse an offset ({@link StandaloneConsumer}).
  *
  * <p>On real brokers, {@code BackupIT} moves money between accounts, and {@code StreamsBackupIT} goes on with a Streams
  * application.

@@ -80,6 +80,7 @@ final class Backups {
     /** Loses some objects, and replaces the topics by the newest backup under faults. Then restores the replaced topics. */
     void replaceWithLostObjects(Faults faults) throws InterruptedException {
         var replaced = workload.readLogs();
+        standalone.readToTheEnd();
         cluster.bucket().keys("logs/").stream()
                 .filter(_ -> cluster.chance().below(4) == 0)
                 .forEach(cluster.bucket()::lose);
@@ -88,6 +89,7 @@ final class Backups {
                         UUID.randomUUID(), "latest", "", List.of(), "", 0, false, false, List.of(), true, true),
                 faults,
                 true);
+        standalone.checkNoOffsetIsReused();
         String notes = String.join(
                 "\n",
                 operator.answer(new DescribeBackups()).restore().orElseThrow().notes());
@@ -185,6 +187,7 @@ final class Backups {
     }
 
     private void restore(String backup, Faults faults, boolean hasFaults) throws InterruptedException {
+        standalone.readToTheEnd();
         for (String topic : Workload.TOPICS) {
             operator.insist(new DeleteTopic(topic), ErrorCode.UNKNOWN_TOPIC);
         }

@@ -4,25 +4,27 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.simulation.invariant.Violation;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A consumer that is no group member. After a restore, it may move its offset only once it has started reading there. */
+/**
+ * A consumer that is not a group member and has read to the end when the topics are deleted. After a restore, its position must still be valid and
+ * committable, so that it reads every new record. A member that has left must not overwrite the restored offset.
+ */
 final class StandaloneConsumer {
     private static final String GROUP = "standalone";
     private static final TopicPartition PARTITION = new TopicPartition(Workload.TOPICS.getFirst(), 0);
     private static final long BACKED_UP = 0;
-    private static final long LATER = 1;
 
     private final Operator calls;
     private boolean hasCommitted;
+    private long position;
 
     StandaloneConsumer(Operator calls) {
         this.calls = calls;
@@ -31,8 +33,13 @@ final class StandaloneConsumer {
     /** Call before the first backup. */
     void commitFirstOffset() throws InterruptedException {
         var _ = calls.answer(new FindCoordinator(GROUP)); // creates the topic of the groups
-        var _ = calls.answer(commit(BACKED_UP));
+        var _ = calls.answer(commit(Optional.empty(), BACKED_UP));
         hasCommitted = true;
+    }
+
+    /** Call while no broker is down, before the topic is deleted or replaced. */
+    void readToTheEnd() throws InterruptedException {
+        position = end();
     }
 
     /** Does nothing in a run that has no such consumer. */
@@ -40,37 +47,36 @@ final class StandaloneConsumer {
         if (!hasCommitted) {
             return;
         }
+        checkNoOffsetIsReused();
         expect(BACKED_UP);
-        BrokersRun.await(this::commitWithoutReading);
+        BrokersRun.await(this::commitAfterLeaving);
         expect(BACKED_UP);
-        BrokersRun.await(this::restartAndCommit);
-        expect(LATER);
+        var _ = calls.answer(commit(Optional.empty(), position));
+        expect(position);
     }
 
-    private Optional<String> commitWithoutReading() throws InterruptedException {
+    void checkNoOffsetIsReused() throws InterruptedException {
+        long end = end();
+        if (end < position) {
+            throw new Violation(
+                    "the restored " + PARTITION + " continues at " + end + " and reuses the offsets below " + position);
+        }
+    }
+
+    private long end() throws InterruptedException {
+        return calls.answer(new ListOffsets(PARTITION.topic(), PARTITION.partition(), new ListOffsets.Query.Latest()))
+                .offset();
+    }
+
+    private Optional<String> commitAfterLeaving() throws InterruptedException {
         try {
-            var _ = calls.askCoordinator(commit(LATER));
+            var _ = calls.askCoordinator(commit(Optional.of(new CommitOffsets.Member("gone", -1)), position));
         } catch (RequestException e) {
             return e.code() == ErrorCode.UNKNOWN_MEMBER
                     ? Optional.empty()
                     : Optional.of("an old position gets no verdict: " + e.getMessage());
         }
         throw new Violation("an old position has overwritten a restored offset");
-    }
-
-    private Optional<String> restartAndCommit() throws InterruptedException {
-        Fetch.Partition start = new Fetch.Partition(PARTITION.topic(), PARTITION.partition(), committed(), 1);
-        try {
-            calls.askLeader(
-                            PARTITION.topic(),
-                            PARTITION.partition(),
-                            new Fetch(List.of(start), 0, 1, Duration.ZERO, false))
-                    .close();
-            var _ = calls.askCoordinator(commit(LATER));
-            return Optional.empty();
-        } catch (RequestException e) {
-            return Optional.of("a restarted consumer cannot commit: " + e.getMessage());
-        }
     }
 
     private void expect(long offset) throws InterruptedException {
@@ -87,8 +93,7 @@ final class StandaloneConsumer {
                 .offset();
     }
 
-    private static CommitOffsets commit(long offset) {
-        return new CommitOffsets(
-                GROUP, Optional.empty(), Map.of(PARTITION, CommittedOffset.of(offset)), Optional.empty(), true);
+    private static CommitOffsets commit(Optional<CommitOffsets.Member> member, long offset) {
+        return new CommitOffsets(GROUP, member, Map.of(PARTITION, CommittedOffset.of(offset)));
     }
 }

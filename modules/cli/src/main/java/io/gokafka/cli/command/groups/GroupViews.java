@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.groups;
 
 import io.gokafka.api.ConsumerLag;
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupState;
@@ -24,6 +25,7 @@ final class GroupViews {
      * @param committed where it goes on, if it has committed
      * @param start the first offset of the log, if it could be found out
      * @param end the offset after the last record, if it could be found out
+     * @param gaps the offsets that restores have skipped
      * @param member who reads it now
      */
     record Row(
@@ -31,11 +33,12 @@ final class GroupViews {
             OptionalLong committed,
             OptionalLong start,
             OptionalLong end,
+            List<OffsetGap> gaps,
             Optional<DescribeGroup.Member> member) {
         /** How many records are left to read. */
         OptionalLong lag() {
             return start.isPresent() && end.isPresent()
-                    ? OptionalLong.of(ConsumerLag.of(committed.orElse(-1), start.getAsLong(), end.getAsLong()))
+                    ? OptionalLong.of(ConsumerLag.of(committed.orElse(-1), start.getAsLong(), end.getAsLong(), gaps))
                     : OptionalLong.empty();
         }
     }

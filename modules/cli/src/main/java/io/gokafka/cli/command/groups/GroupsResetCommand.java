@@ -2,6 +2,7 @@ package io.gokafka.cli.command.groups;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.DescribeBackupContent;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupState;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,8 @@ import org.jspecify.annotations.Nullable;
                 - `--from-file` and `--from-group` do not require a topic. An offset in the file that retention has
                   already deleted resets to the start. `--from-group` copies the offsets that the other group will read
                   next.
+                - `--to-backup` sets the offsets that the group had in a backup, so that consumers which assign their own
+                  partitions can replay a restored topic. It does not require a topic either.
                 - A share group loses its acknowledgments and delivery counts for the partitions that are reset.
                 """)
 public final class GroupsResetCommand extends ClientCommand {
@@ -87,6 +91,20 @@ public final class GroupsResetCommand extends ClientCommand {
     private @Nullable String otherGroup;
 
     @Parameter(
+            names = "--to-backup",
+            order = 2,
+            placeholder = "ID",
+            description = "Use the group's offsets in this backup (instead of --to)")
+    private @Nullable String backup;
+
+    @Parameter(
+            names = "--backup-store",
+            order = 2,
+            placeholder = "URL",
+            description = "With --to-backup, read another cluster's object store")
+    private String store = "";
+
+    @Parameter(
             names = "--export",
             order = 4,
             description = "With --dry-run, print the new offsets in --from-file format")
@@ -118,12 +136,12 @@ public final class GroupsResetCommand extends ClientCommand {
     public ExitCode run(Invocation invocation) throws IOException {
         String name = invocation.plain().last("NAME");
         checkScope();
-        GroupReset.Target target = target(invocation);
+        Function<GokafkaClient, GroupReset.Target> target = target(invocation, name);
         try (GokafkaClient client = connection.connect(invocation)) {
             ClusterAccess cluster = new ClientAccess(client);
             DescribeGroup.Result group = group(client, name);
             List<GroupReset.Move> moves =
-                    new GroupReset(cluster, group).plan(chosen(cluster), target, Integer.MAX_VALUE);
+                    new GroupReset(cluster, group).plan(chosen(cluster), target.apply(client), Integer.MAX_VALUE);
             if (!dryRun) {
                 GroupReset.set(
                         cluster,
@@ -146,9 +164,13 @@ public final class GroupsResetCommand extends ClientCommand {
 
     private void checkScope() {
         topics.forEach(TargetOptions::checkedTopic);
-        if (topics.isEmpty() && (partition != null || (!allTopics && file == null && otherGroup == null))) {
+        if (topics.isEmpty()
+                && (partition != null || (!allTopics && file == null && otherGroup == null && backup == null))) {
             throw CliException.usage(
                     "--topic or --all-topics is required; usage: gokafka groups reset NAME --topic TOPIC --to beginning|end|OFFSET|TIME");
+        }
+        if (!store.isEmpty() && backup == null) {
+            throw CliException.usage("--backup-store requires --to-backup");
         }
         if (exports && !dryRun) {
             throw CliException.usage("--export only prints the offsets, so it requires --dry-run");
@@ -161,7 +183,7 @@ public final class GroupsResetCommand extends ClientCommand {
         }
     }
 
-    private GroupReset.Target target(Invocation invocation) throws IOException {
+    private Function<GokafkaClient, GroupReset.Target> target(Invocation invocation, String group) throws IOException {
         List<GroupReset.Target> given = new ArrayList<>();
         if (to != null) {
             StartPosition position = PositionFlags.parse(invocation, "--to", to);
@@ -175,12 +197,25 @@ public final class GroupsResetCommand extends ClientCommand {
         }
         Optional.ofNullable(shift).map(GroupReset.Target.Shift::new).ifPresent(given::add);
         Optional.ofNullable(otherGroup).map(GroupReset.Target.OtherGroup::new).ifPresent(given::add);
-        if (given.size() != 1) {
+        String id = backup;
+        int count = given.size() + (id == null ? 0 : 1);
+        if (count != 1) {
             throw CliException.usage(
-                    (given.isEmpty() ? "the new position is missing" : "more than one new position was specified")
-                            + "; use one of --to beginning|end|OFFSET|TIME, --shift-by, --from-file or --from-group");
+                    (count == 0 ? "the new position is missing" : "more than one new position was specified")
+                            + "; use one of --to beginning|end|OFFSET|TIME, --shift-by, --from-file, --from-group or --to-backup");
         }
-        return given.getFirst();
+        return client -> id == null ? given.getFirst() : inBackup(client, id, group);
+    }
+
+    private GroupReset.Target inBackup(GokafkaClient client, String id, String group) {
+        DescribeBackupContent.Result content = client.backups().content(id, store);
+        return content.groups().stream()
+                .filter(each -> each.name().equals(group))
+                .findFirst()
+                .map(each -> new GroupReset.Target.Listed(each.offsets()))
+                .orElseThrow(
+                        () -> CliException.failed("backup " + content.backup().id() + " has no offsets for group '"
+                                + group + "'; run 'gokafka backups describe' to list a backup's groups"));
     }
 
     /** A slip in the name would make a group that nobody reads with, and leave the one that was meant as it is. */
@@ -221,12 +256,9 @@ public final class GroupsResetCommand extends ClientCommand {
     }
 
     private static String preview(DescribeGroup.Result group, List<GroupReset.Move> moves) {
-        long again = moves.stream()
-                .mapToLong(move -> Math.max(0, move.next() - move.after()))
-                .sum();
-        long skipped = moves.stream()
-                .mapToLong(move -> Math.max(0, move.after() - move.next()))
-                .sum();
+        long again = moves.stream().mapToLong(move -> Math.max(0, -move.step())).sum();
+        long skipped =
+                moves.stream().mapToLong(move -> Math.max(0, move.step())).sum();
         return "nothing was changed: the group would reread " + Amounts.plural(again, "record") + " and skip "
                 + Amounts.count(skipped) + ". To apply the reset, "
                 + (group.members().isEmpty() ? "" : "stop the group's members and ")

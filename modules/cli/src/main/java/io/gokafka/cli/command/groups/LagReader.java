@@ -1,9 +1,11 @@
 package io.gokafka.cli.command.groups;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.ListGroups;
+import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.admin.ClusterAccess;
@@ -23,8 +25,8 @@ import java.util.stream.Stream;
 
 /** Reads how far groups are. Each partition is asked once for all groups. Safe for use by several threads; blocks. */
 final class LagReader {
-    private record Bounds(OptionalLong start, OptionalLong end) {
-        static final Bounds UNKNOWN = new Bounds(OptionalLong.empty(), OptionalLong.empty());
+    private record Bounds(OptionalLong start, OptionalLong end, List<OffsetGap> gaps) {
+        static final Bounds UNKNOWN = new Bounds(OptionalLong.empty(), OptionalLong.empty(), List.of());
     }
 
     private final GokafkaClient client;
@@ -60,6 +62,7 @@ final class LagReader {
                     known(each.getValue()),
                     found.start(),
                     found.end(),
+                    found.gaps(),
                     Optional.ofNullable(readers.get(each.getKey())));
         });
     }
@@ -102,7 +105,9 @@ final class LagReader {
             return Bounds.UNKNOWN;
         }
         try {
-            return new Bounds(known(cluster.start(where)), known(cluster.end(where)));
+            OptionalLong start = known(cluster.start(where));
+            ListOffsets.Result latest = cluster.latest(where);
+            return new Bounds(start, known(latest.offset()), latest.gaps());
         } catch (RequestException _) {
             return Bounds.UNKNOWN;
         }

@@ -1,5 +1,6 @@
 package io.gokafka.cli.command.records;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.cli.error.CliException;
@@ -38,11 +39,13 @@ final class LastRecords {
     /** The unread offsets of a partition, and the wanted records of the window that is being read. */
     private static final class Rest {
         final Deque<ConsumerRecord> window = new ArrayDeque<>();
+        final List<OffsetGap> gaps;
         long start;
         long end;
         int taken;
 
-        Rest(long start, long end) {
+        Rest(long start, long end, List<OffsetGap> gaps) {
+            this.gaps = gaps;
             this.start = start;
             this.end = end;
         }
@@ -63,9 +66,9 @@ final class LastRecords {
         this.isWanted = isWanted;
     }
 
-    void add(TopicPartition partition, long start, long end) {
+    void add(TopicPartition partition, long start, long end, List<OffsetGap> gaps) {
         if (start < end) {
-            rests.put(partition, new Rest(start, end));
+            rests.put(partition, new Rest(start, end, gaps));
         }
     }
 
@@ -77,7 +80,7 @@ final class LastRecords {
             readWindows(size);
             for (Rest rest : rests.values()) {
                 keepNewest(rest);
-                rest.end -= size;
+                rest.end = OffsetGap.stepBack(rest.gaps, rest.end, size);
             }
             rests.values().removeIf(this::isDone);
             skipOlder();
@@ -109,7 +112,8 @@ final class LastRecords {
     private void readWindows(int size) {
         Map<TopicPartition, Rest> open = new HashMap<>(rests);
         consumer.assign(Set.copyOf(open.keySet()));
-        open.forEach((partition, rest) -> consumer.seek(partition, Math.max(rest.start, rest.end - size)));
+        open.forEach((partition, rest) ->
+                consumer.seek(partition, Math.max(rest.start, OffsetGap.stepBack(rest.gaps, rest.end, size))));
         while (!open.isEmpty()) {
             for (ConsumerRecord record : consumer.poll(POLL)) {
                 Rest rest = open.get(record.topicPartition());

@@ -5,6 +5,7 @@ import io.gokafka.api.record.Record;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.PartitionEnds;
 import io.gokafka.cli.command.shared.TargetOptions;
@@ -152,7 +153,11 @@ final class Reading {
     /** Leaves the consumer at the ends, where {@code --follow} goes on. */
     private void writeLast(List<TopicPartition> partitions, int count) {
         LastRecords last = new LastRecords(client.topics(), consumer, count, this::isPrinted);
-        partitions.forEach(p -> last.add(p, client.topics().offset(p, new ListOffsets.Query.Earliest()), end(p)));
+        partitions.forEach(p -> last.add(
+                p,
+                client.topics().offset(p, new ListOffsets.Query.Earliest()),
+                end(p),
+                new ClientAccess(client).latest(p).gaps()));
         last.read().stream().takeWhile(_ -> !sink.isFull()).forEach(sink::write);
         sink.flush();
         consumer.assign(partitions);

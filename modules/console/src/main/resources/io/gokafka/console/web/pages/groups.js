@@ -104,8 +104,7 @@ function Reset({ at, topics }) {
 
 function Preview({ members, offsets }) {
   const [first, go] = useState(0);
-  const step = row => row.offset - row.next;
-  const total = sign => offsets.reduce((sum, row) => sum + Math.max(0, sign * step(row)), 0);
+  const total = sign => offsets.reduce((sum, row) => sum + Math.max(0, sign * row.step), 0);
   return html`
     <p class="notice" role="status">The group will reread ${plural(total(-1), 'record')} and skip ${count(total(1))}.</p>
     ${members > 0 && html`<p class="notice warn">The group has ${plural(members, 'active member')}. Stop its consumers first, or the reset will fail.</p>`}
@@ -113,7 +112,7 @@ function Preview({ members, offsets }) {
       ['Partition', partitionName],
       ['Current offset', row => count(row.before), 'right'],
       ['New offset', row => count(row.offset), 'right'],
-      ['Change', row => (step(row) > 0 ? '+' : '') + count(step(row)), 'right'],
+      ['Change', row => (row.step > 0 ? '+' : '') + count(row.step), 'right'],
     ]} />
     <${Pager} total=${offsets.length} offset=${first} go=${go} size=${PREVIEW_ROWS} />`;
 }

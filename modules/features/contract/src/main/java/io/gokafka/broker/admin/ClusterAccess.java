@@ -43,6 +43,11 @@ public interface ClusterAccess {
         return offset(where, new ListOffsets.Query.Latest());
     }
 
+    /** The high watermark, with the gaps that restores have left below it. */
+    default ListOffsets.Result latest(TopicPartition where) {
+        return ask(new ListOffsets(where.topic(), where.partition(), new ListOffsets.Query.Latest()));
+    }
+
     /** All partitions of a topic, in order. */
     static List<TopicPartition> partitionsOf(Metadata.Topic topic) {
         return topic.partitions().stream()

@@ -1,5 +1,6 @@
 package io.gokafka.broker.admin;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.CommitOffsets;
@@ -42,8 +43,9 @@ public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
      * @param before the committed offset; empty without a commit
      * @param next the first offset that the group has not read, and that the partition still has
      * @param after the new offset
+     * @param step how many offsets the group skips, or rereads if negative, not counting a restore's gaps
      */
-    public record Move(TopicPartition partition, Optional<Long> before, long next, long after) {}
+    public record Move(TopicPartition partition, Optional<Long> before, long next, long after, long step) {}
 
     /**
      * Finds the new offsets, and changes nothing.
@@ -88,7 +90,8 @@ public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
 
     private Move move(TopicPartition where, long committed, Target target, long listed) {
         long start = cluster.start(where);
-        long end = Math.max(start, cluster.end(where));
+        ListOffsets.Result latest = cluster.latest(where);
+        long end = Math.max(start, latest.offset());
         // After a longer delivery delay, a group stands beyond the end that the brokers tell.
         long next = Math.max(committed, start);
         long after = switch (target) {
@@ -98,7 +101,9 @@ public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
             case Target.Shift(long offsets) -> next + Math.clamp(offsets, start - next, Math.max(0, end - next));
             case Target.OtherGroup _ -> Math.max(listed, start);
         };
-        return new Move(where, Optional.of(committed).filter(offset -> offset >= 0), next, after);
+        long step =
+                OffsetGap.countOutside(latest.gaps(), next, after) - OffsetGap.countOutside(latest.gaps(), after, next);
+        return new Move(where, Optional.of(committed).filter(offset -> offset >= 0), next, after, step);
     }
 
     /** With an offset that the partition does not have, the consumers would jump to the start or to the end. */

@@ -44,6 +44,7 @@ import io.gokafka.broker.metadata.decision.SecurityDecisions;
 import io.gokafka.broker.metadata.decision.ThrottleDecisions;
 import io.gokafka.broker.metadata.decision.TopicDecisions;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import java.time.Duration;
@@ -293,13 +294,19 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<TopicCreated> createCopyOnFewerBrokers(CreateTopic request, UUID owner, UUID storedTopic) {
-        return log.decide(state -> topics.createCopyOnFewerBrokers(state, request, owner, storedTopic));
+    public CompletableFuture<TopicCreated> createCopyOnFewerBrokers(
+            CreateTopic request, UUID owner, UUID storedTopic, List<Long> storedEnds) {
+        return log.decide(state -> topics.createCopyOnFewerBrokers(state, request, owner, storedTopic, storedEnds));
+    }
+
+    /** See {@link TopicDecisions#deletable}. Changes nothing. */
+    public CompletableFuture<ClusterImage.Topic> checkDeletion(DeleteTopic request) {
+        return log.decide(state -> Decision.unchanged(TopicDecisions.deletable(state, request)));
     }
 
     /** See {@link TopicDecisions#delete}. */
-    public CompletableFuture<Boolean> deleteTopic(DeleteTopic request) {
-        return log.decide(state -> TopicDecisions.delete(state, request));
+    public CompletableFuture<Boolean> deleteTopic(DeleteTopic request, List<Long> ends) {
+        return log.decide(state -> TopicDecisions.delete(state, request, ends));
     }
 
     /** See {@link TopicDecisions#addPartitions}. */

@@ -10,6 +10,7 @@ import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.broker.config.BrokerConfig.TopicDefaults;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
+import io.gokafka.broker.metadata.ClusterRecordCodec;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.TopicGuards;
 import io.gokafka.broker.metadata.decision.BrokerConfigDecisions;
@@ -21,7 +22,10 @@ import io.gokafka.broker.metadata.decision.ReassignmentDecisions;
 import io.gokafka.broker.metadata.decision.TieringRules;
 import io.gokafka.broker.metadata.decision.TopicDecisions;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.state.StateRecord;
 import io.gokafka.broker.topic.TopicConfig;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +87,7 @@ final class TopicPolicy {
     }
 
     Decision<TopicCreated> createCopyOnFewerBrokers(
-            ClusterState state, CreateTopic request, UUID owner, UUID storedTopic) {
+            ClusterState state, CreateTopic request, UUID owner, UUID storedTopic, List<Long> storedEnds) {
         int brokers = Math.max(1, TopicDecisions.candidates(state.view()).size());
         CreateTopic possible = new CreateTopic(
                 request.name(),
@@ -94,8 +98,14 @@ final class TopicPolicy {
         TopicCreated placed = create(state, possible).answer();
         TopicCreated topic = new TopicCreated(
                 placed.name(), placed.id(), request.replicationFactor(), placed.configs(), placed.initialVoters());
-        return CopyDecisions.create(
-                state, owner, Optional.of(storedTopic), ClusterDecisions.decision(List.of(topic), topic));
+        List<StateRecord> records = new ArrayList<>(CopyDecisions.create(
+                        state, owner, Optional.of(storedTopic), ClusterDecisions.decision(List.of(topic), topic))
+                .records());
+        if (state.level().includes(FeatureLevel.REMOVALS)) {
+            records.add(
+                    ClusterRecordCodec.encode(state.view().usedOffsets().onRestore(topic, storedTopic, storedEnds)));
+        }
+        return new Decision<>(records, topic);
     }
 
     Decision<CreatePartitions.Result> addPartitions(ClusterState state, CreatePartitions request) {

@@ -19,8 +19,10 @@ import io.gokafka.broker.metadata.ClusterRecord.TopicDeleted;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.TopicGuards;
 import io.gokafka.broker.metadata.TopicIds;
+import io.gokafka.broker.metadata.UsedOffsets;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.topic.TopicSetting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -208,8 +210,16 @@ public final class TopicDecisions {
         return request.assignments();
     }
 
-    /** Deletes a topic. Fails if the request carries the id of an earlier topic with the same name. */
-    public static Decision<Boolean> delete(ClusterState state, DeleteTopic request) {
+    /** Deletes a {@linkplain #deletable deletable} topic, and remembers the ends of its partitions. */
+    public static Decision<Boolean> delete(ClusterState state, DeleteTopic request, List<Long> ends) {
+        ClusterImage.Topic topic = deletable(state, request);
+        List<ClusterRecord> changes = new ArrayList<>(UsedOffsets.onDeletion(state.view(), topic, ends));
+        changes.add(new TopicDeleted(topic.id()));
+        return decision(changes, true);
+    }
+
+    /** The topic to delete. Fails if it is protected, or if the request carries the id of an earlier topic with the same name. */
+    public static ClusterImage.Topic deletable(ClusterState state, DeleteTopic request) {
         ClusterImage.Topic topic = changeable(state.view(), request.name());
         UUID found = topic.id();
         if (request.id().filter(meant -> !meant.equals(found)).isPresent()) {
@@ -220,7 +230,7 @@ public final class TopicDecisions {
         }
         TopicGuards.checkDelete(state.view(), topic);
         DeletionGuards.checkTopic(state.view(), topic);
-        return decision(List.of(new TopicDeleted(found)), true);
+        return topic;
     }
 
     /** A topic that clients may change; fails with {@code UNKNOWN_TOPIC} or {@code INTERNAL_TOPIC}. */

@@ -54,6 +54,22 @@ final class OffsetSearch {
         return floor != null && floor.term() == term ? new EndOfTerm.Result(term, limit) : none();
     }
 
+    /**
+     * A restore starts the terms over, so a term outside of the log's range comes from the replaced topic, whose records match these up to the end
+     * of the backup. If the end were undefined, the consumer would apply {@code auto.offset.reset} and skip new records.
+     */
+    static Optional<EndOfTerm.Result> endOfForeignTerm(long term, List<TierList.Term> terms, long restoredEnd) {
+        if (term < 0
+                || terms.isEmpty()
+                || (terms.getFirst().term() <= term && term <= terms.getLast().term())) {
+            return Optional.empty();
+        }
+        return terms.reversed().stream()
+                .filter(each -> each.offset() <= restoredEnd)
+                .findFirst()
+                .map(each -> new EndOfTerm.Result(each.term(), restoredEnd));
+    }
+
     private static EndOfTerm.Result none() {
         return new EndOfTerm.Result(NONE, NONE);
     }

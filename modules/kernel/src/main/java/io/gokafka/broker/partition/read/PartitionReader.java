@@ -416,10 +416,14 @@ public final class PartitionReader {
         return undamaged(() -> search.find(query, end, isTieringOn));
     }
 
-    /** Finds where the records of a term end. Proves the leadership first, so that no client wrongly concludes that the log was truncated. */
-    public EndOfTerm.Result endOfTerm(long term) {
+    /**
+     * Finds where the records of a term end. Proves the leadership first, so that no client wrongly concludes that the log was truncated.
+     *
+     * @param restoredEnd the end of the backup from which the partition was restored
+     */
+    public EndOfTerm.Result endOfTerm(long term, Optional<Long> restoredEnd) {
         LeadershipProof.await(replica);
-        return undamaged(() -> search.endOfTerm(term));
+        return undamaged(() -> search.endOfTerm(term, restoredEnd));
     }
 
     private static RequestException movedToTier() {

@@ -50,9 +50,13 @@ final class PartitionSearch {
         };
     }
 
-    EndOfTerm.Result endOfTerm(long term) {
+    EndOfTerm.Result endOfTerm(long term, Optional<Long> restoredEnd) {
         long limit = replica.highWatermark().offset();
-        return OffsetSearch.endOfTerm(term, terms(), view.logStart(), limit);
+        List<TierList.Term> terms = terms();
+        return restoredEnd
+                .flatMap(end ->
+                        OffsetSearch.endOfForeignTerm(term, terms, Math.max(view.logStart(), Math.min(end, limit))))
+                .orElseGet(() -> OffsetSearch.endOfTerm(term, terms, view.logStart(), limit));
     }
 
     /** The terms of the tiered batches, and then the later terms of the stored log. */

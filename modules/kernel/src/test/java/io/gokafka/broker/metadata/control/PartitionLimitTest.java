@@ -109,7 +109,7 @@ final class PartitionLimitTest {
         refusal(create("shop.b", 1, 1));
         Await.result(metadata.createInternalTopic(TopicNames.CONSUMER_OFFSETS, 8, FeatureLevel.BASE, "groups"));
         Await.result(metadata.alterReplicationFactor(new AlterReplicationFactor("shop.a", 1, false)));
-        Await.result(metadata.deleteTopic(new DeleteTopic("shop.a")));
+        Await.result(metadata.deleteTopic(new DeleteTopic("shop.a"), List.of()));
         Await.result(create("shop.b", 10, 2));
     }
 }

@@ -60,10 +60,10 @@ final class TopicDecisionsTest {
         assertEquals(true, new ClusterImage.Topic(own).isInternal());
         assertEquals(false, new ClusterImage.Topic(earlier).isInternal());
         DeleteTopic delete = new DeleteTopic(own.name(), Optional.empty());
-        refused(ErrorCode.INTERNAL_TOPIC, () -> TopicDecisions.delete(state(broker("a", 1), own), delete));
+        refused(ErrorCode.INTERNAL_TOPIC, () -> TopicDecisions.delete(state(broker("a", 1), own), delete, List.of()));
         assertEquals(
                 1,
-                TopicDecisions.delete(state(broker("a", 1), earlier), delete)
+                TopicDecisions.delete(state(broker("a", 1), earlier), delete, List.of())
                         .records()
                         .size());
     }
@@ -147,12 +147,12 @@ final class TopicDecisionsTest {
 
     @Test
     void onlyATopicThatExistsAndIsNotInternalIsDeleted() {
-        refused(ErrorCode.UNKNOWN_TOPIC, () -> TopicDecisions.delete(three, new DeleteTopic("t")));
+        refused(ErrorCode.UNKNOWN_TOPIC, () -> TopicDecisions.delete(three, new DeleteTopic("t"), List.of()));
         refused(
                 ErrorCode.INTERNAL_TOPIC,
-                () -> TopicDecisions.delete(three, new DeleteTopic(TopicNames.CONSUMER_OFFSETS)));
+                () -> TopicDecisions.delete(three, new DeleteTopic(TopicNames.CONSUMER_OFFSETS), List.of()));
         Records.replay(three, decide(create("t", 1, 1)));
-        Records.replay(three, TopicDecisions.delete(three, new DeleteTopic("t")));
+        Records.replay(three, TopicDecisions.delete(three, new DeleteTopic("t"), List.of()));
         assertTrue(three.view().topics().isEmpty());
     }
 

@@ -104,7 +104,7 @@ final class PartitionReaderTest {
                 () -> reader().offset(new ListOffsets.Query.Latest()),
                 () -> timeOf(TIME),
                 this::maxTimestamp,
-                () -> reader().endOfTerm(1))) {
+                () -> reader().endOfTerm(1, Optional.empty()))) {
             assertThrows(ConsensusException.NotLeader.class, shown);
         }
     }
@@ -161,12 +161,18 @@ final class PartitionReaderTest {
         world.produced(plain("c"));
         world.group().holdCommits();
         var _ = world.send(plain("not committed"), Acks.LEADER, PartitionWorld.LONG);
-        assertEquals(new EndOfTerm.Result(-1, -1), reader().endOfTerm(-1));
-        assertEquals(new EndOfTerm.Result(0, 0), reader().endOfTerm(0), "before the first");
-        assertEquals(new EndOfTerm.Result(1, 2), reader().endOfTerm(1));
-        assertEquals(new EndOfTerm.Result(1, 2), reader().endOfTerm(2), "it has no records");
-        assertEquals(new EndOfTerm.Result(3, 3), reader().endOfTerm(3));
-        assertEquals(new EndOfTerm.Result(-1, -1), reader().endOfTerm(4), "not known yet");
+        assertEquals(new EndOfTerm.Result(-1, -1), reader().endOfTerm(-1, Optional.empty()));
+        assertEquals(new EndOfTerm.Result(0, 0), reader().endOfTerm(0, Optional.empty()), "before the first");
+        assertEquals(new EndOfTerm.Result(1, 2), reader().endOfTerm(1, Optional.empty()));
+        assertEquals(new EndOfTerm.Result(1, 2), reader().endOfTerm(2, Optional.empty()), "it has no records");
+        assertEquals(new EndOfTerm.Result(3, 3), reader().endOfTerm(3, Optional.empty()));
+        assertEquals(new EndOfTerm.Result(-1, -1), reader().endOfTerm(4, Optional.empty()), "not known yet");
+
+        Optional<Long> restoredEnd = Optional.of(1L);
+        assertEquals(new EndOfTerm.Result(1, 1), reader().endOfTerm(4, restoredEnd), "a term of the replaced topic");
+        assertEquals(new EndOfTerm.Result(1, 1), reader().endOfTerm(0, restoredEnd), "a term of the replaced topic");
+        assertEquals(new EndOfTerm.Result(3, 3), reader().endOfTerm(3, restoredEnd));
+        assertEquals(new EndOfTerm.Result(-1, -1), reader().endOfTerm(-1, restoredEnd));
     }
 
     @Test

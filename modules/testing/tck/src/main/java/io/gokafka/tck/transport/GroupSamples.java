@@ -60,9 +60,6 @@ final class GroupSamples {
                                 Map.of(Samples.SECOND, Failure.of(ErrorCode.UNKNOWN_PARTITION, "größe €")))),
                 new Sample(new CommitOffsets("readers", Optional.empty(), Map.of()), new CommitOffsets.Result()),
                 new Sample(
-                        new CommitOffsets("readers", Optional.empty(), Map.of(), Optional.empty(), true),
-                        new CommitOffsets.Result()),
-                new Sample(
                         new FetchOffsets("readers", Optional.of(List.of(Samples.FIRST))),
                         new FetchOffsets.Result(Map.of(Samples.FIRST, new CommittedOffset(5, "note", 99)))),
                 new Sample(new FetchOffsets("readers", Optional.of(List.of())), new FetchOffsets.Result(Map.of())),

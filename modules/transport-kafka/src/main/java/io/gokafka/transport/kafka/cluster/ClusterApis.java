@@ -14,7 +14,7 @@ public final class ClusterApis {
     /** All APIs in this package. */
     public static List<Api<?>> all(Requests requests, TopicDirectory topics, Quotas quotas) {
         List<Api<?>> all = new ArrayList<>();
-        all.add(new MetadataApi(requests));
+        all.add(new MetadataApi(requests, topics));
         admin(requests, topics, quotas).forEach(api -> all.add(new AdminApi<>(requests, api)));
         return List.copyOf(all);
     }

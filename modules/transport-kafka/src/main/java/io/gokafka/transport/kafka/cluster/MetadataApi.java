@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.security.PortLimits;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.AbstractApi;
 import io.gokafka.transport.kafka.api.Answers;
 import io.gokafka.transport.kafka.api.AuthorizedOperations;
@@ -41,10 +42,12 @@ final class MetadataApi extends AbstractApi<MetadataRequestData> {
     private static final int MAX_WITHOUT_NAME = 50_000;
 
     private final Requests requests;
+    private final TopicDirectory directory;
 
-    MetadataApi(Requests requests) {
+    MetadataApi(Requests requests, TopicDirectory directory) {
         super(ApiKeys.METADATA, 0, 13);
         this.requests = requests;
+        this.directory = directory;
     }
 
     @Override
@@ -125,8 +128,7 @@ final class MetadataApi extends AbstractApi<MetadataRequestData> {
     }
 
     /** Names with equal hash codes make building a response take quadratic time. The request's own thread waits here. */
-    private static MetadataResponseData largeResponse(
-            MetadataRequestData request, Metadata.Result metadata, Call call) {
+    private MetadataResponseData largeResponse(MetadataRequestData request, Metadata.Result metadata, Call call) {
         try {
             return CpuThreads.REQUESTS.call(
                     List.of(call.context().session().user()), () -> response(request, metadata, call));
@@ -135,7 +137,7 @@ final class MetadataApi extends AbstractApi<MetadataRequestData> {
         }
     }
 
-    private static MetadataResponseData response(MetadataRequestData request, Metadata.Result metadata, Call call) {
+    private MetadataResponseData response(MetadataRequestData request, Metadata.Result metadata, Call call) {
         KafkaBrokers brokers = KafkaBrokers.of(metadata, call);
         int topics = metadata.topics().size()
                 + metadata.failures().size()
@@ -170,22 +172,23 @@ final class MetadataApi extends AbstractApi<MetadataRequestData> {
         return new MetadataResponseTopicCollection(topics + 1);
     }
 
-    private static MetadataResponseTopic topic(Metadata.Topic topic, KafkaBrokers brokers) {
+    private MetadataResponseTopic topic(Metadata.Topic topic, KafkaBrokers brokers) {
         return new MetadataResponseTopic()
                 .setName(topic.name())
                 .setTopicId(Uuids.of(topic.id()))
                 .setIsInternal(TopicNames.isInternal(topic.name()))
                 .setPartitions(topic.partitions().stream()
-                        .map(partition -> partition(brokers.view(partition)))
+                        .map(partition -> partition(
+                                brokers.view(partition), directory.mayAdvertiseTerm(topic.id(), partition.term())))
                         .toList());
     }
 
-    private static MetadataResponsePartition partition(PartitionView view) {
+    private static MetadataResponsePartition partition(PartitionView view, boolean hasEpoch) {
         return new MetadataResponsePartition()
                 .setErrorCode(view.error().code())
                 .setPartitionIndex(view.index())
                 .setLeaderId(view.leader())
-                .setLeaderEpoch(view.epoch())
+                .setLeaderEpoch(hasEpoch ? view.epoch() : -1)
                 .setReplicaNodes(view.replicas())
                 .setIsrNodes(view.inSync())
                 .setOfflineReplicas(view.offline());

@@ -30,13 +30,6 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
     /** From this version on, topics are identified by ID. */
     private static final short TOPIC_IDS = 10;
 
-    /**
-     * A stand-in for a consumer without a member ID. The coordinator stops a committer with an ID but no epoch from overwriting a restored
-     * offset.
-     */
-    private static final Optional<CommitOffsets.Member> OUTSIDER =
-            Optional.of(new CommitOffsets.Member("consumer-of-replaced-topic", -1));
-
     private final Requests requests;
     private final TopicDirectory topics;
 
@@ -50,46 +43,19 @@ final class OffsetCommitApi extends AbstractApi<OffsetCommitRequestData> {
     public CompletableFuture<OffsetCommitResponseData> answer(OffsetCommitRequestData request, Call call) {
         Optional<CommitOffsets.Member> member = WantedOffsets.member(
                 request.memberId(), request.generationIdOrMemberEpoch(), request.groupInstanceId());
-        boolean hasEpoch = request.generationIdOrMemberEpoch() >= 0;
-        WantedOffsets current = new WantedOffsets(requests.isOpen());
-        WantedOffsets stale = new WantedOffsets(requests.isOpen());
+        WantedOffsets wanted = new WantedOffsets(requests.isOpen());
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         for (OffsetCommitRequestTopic topic : request.topics()) {
             Optional<TopicDirectory.Topic> found = call.version() < TOPIC_IDS
                     ? call.find(topics, topic.name())
                     : call.find(topics, Uuids.of(topic.topicId()));
-            boolean mayBeStale = !hasEpoch
-                    && !isAdmin(call)
-                    && found.filter(each -> call.history().offsets().mayBeStale(each, member.isPresent()))
-                            .isPresent();
-            response.topics().add(add(topic, found, mayBeStale ? stale : current, call));
+            response.topics().add(add(topic, found, wanted, call));
         }
-        return commit(request, member.filter(_ -> hasEpoch), current, call, response)
-                .thenCombine(commit(request, member.or(() -> OUTSIDER), stale, call, response), (_, _) -> response);
-    }
-
-    private CompletableFuture<OffsetCommitResponseData> commit(
-            OffsetCommitRequestData request,
-            Optional<CommitOffsets.Member> member,
-            WantedOffsets wanted,
-            Call call,
-            OffsetCommitResponseData response) {
         if (wanted.offsets().isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        boolean fromConsumer = member.isEmpty() && !isAdmin(call);
-        CommitOffsets commit =
-                new CommitOffsets(request.groupId(), member, wanted.offsets(), Optional.empty(), fromConsumer);
+        CommitOffsets commit = new CommitOffsets(request.groupId(), member, wanted.offsets());
         return wanted.commit(requests, commit, call, code -> error(code, call.version()), response);
-    }
-
-    /**
-     * An admin client sends the same request as a consumer that uses {@code assign()}, so only its default client IDs, in Java and in Kafka
-     * Connect, show that a commit is a reset.
-     */
-    private static boolean isAdmin(Call call) {
-        String id = call.context().clientId();
-        return id.startsWith("adminclient-") || id.startsWith("connector-adminclient-");
     }
 
     /** Clients on earlier versions do not know about member epochs, so they get the same errors as from Kafka. */

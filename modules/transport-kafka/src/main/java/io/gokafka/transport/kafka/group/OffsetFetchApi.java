@@ -64,9 +64,6 @@ final class OffsetFetchApi extends AbstractApi<OffsetFetchRequestData> {
                 .flatMap(topic -> topic.name().stream())
                 .filter(visible.negate())
                 .collect(Collectors.toSet());
-        question.topics().orElse(List.of()).stream()
-                .flatMap(topic -> topic.name().flatMap(topics::find).stream())
-                .forEach(call.history().offsets()::note);
         FetchOffsets request = new FetchOffsets(
                 question.group(),
                 question.partitions()

@@ -1,7 +1,6 @@
 package io.gokafka.transport.kafka.group;
 
 import io.gokafka.api.request.CommitOffsets;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.TransactionRef;
@@ -44,9 +43,7 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
     public CompletableFuture<TxnOffsetCommitResponseData> answer(TxnOffsetCommitRequestData request, Call call) {
         WantedOffsets wanted = new WantedOffsets(requests.isOpen());
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
-        request.topics()
-                .forEach(topic ->
-                        response.topics().add(add(topic, request.generationIdOrMemberEpoch() >= 0, wanted, call)));
+        request.topics().forEach(topic -> response.topics().add(add(topic, wanted, call)));
         if (call.version() >= TOPIC_IDS
                 && request.topics().stream()
                         .anyMatch(
@@ -70,25 +67,20 @@ final class TxnOffsetCommitApi extends AbstractApi<TxnOffsetCommitRequestData> {
                 requests, commit, call, code -> GroupErrors.ofTransactionalCommit(code, call.version()), response);
     }
 
-    private TxnOffsetCommitResponseTopic add(
-            TxnOffsetCommitRequestTopic topic, boolean hasEpoch, WantedOffsets wanted, Call call) {
+    private TxnOffsetCommitResponseTopic add(TxnOffsetCommitRequestTopic topic, WantedOffsets wanted, Call call) {
         boolean byName = call.version() < TOPIC_IDS;
         Optional<TopicDirectory.Topic> found =
                 byName ? call.find(topics, topic.name()) : call.find(topics, Uuids.of(topic.topicId()));
         // After UNKNOWN_TOPIC_ID, the 4.4 Java client retries with the same ID forever, and cannot even abort.
         Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.TRANSACTION_ABORTABLE;
-        // This is the only way to tell a consumer outside a group that its topic was replaced. An abort rewinds it to
-        // the committed offsets.
-        boolean isStale = found.filter(call.history().offsets()::note).isPresent() && !hasEpoch;
-        Errors abort = GroupErrors.ofTransactionalCommit(ErrorCode.FENCED_MEMBER_EPOCH, call.version());
         List<TxnOffsetCommitResponsePartition> answers = new ArrayList<>();
         topic.partitions().forEach(partition -> {
             TxnOffsetCommitResponsePartition answer =
                     new TxnOffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
             answers.add(answer);
             wanted.add(
-                    found.filter(_ -> !isStale),
-                    isStale ? abort : unknown,
+                    found,
+                    unknown,
                     new WantedOffsets.Wanted(
                             partition.partitionIndex(),
                             partition.committedOffset(),

@@ -12,11 +12,9 @@ import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,7 +30,6 @@ final class WantedOffsets {
     private final Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
     private final List<Pending> pending = new ArrayList<>();
 
-    private final Set<TopicDirectory.Topic> topics = new HashSet<>();
     private final boolean knowsTopics;
 
     /**
@@ -88,7 +85,6 @@ final class WantedOffsets {
         TopicPartition partition = new TopicPartition(topic.get().name(), wanted.index());
         offsets.put(partition, new CommittedOffset(wanted.offset(), note, 0, wanted.leaderEpoch()));
         pending.add(new Pending(partition, refusal));
-        topics.add(topic.get());
     }
 
     /** The offsets that passed validation. */
@@ -113,16 +109,12 @@ final class WantedOffsets {
         return Answers.map(
                 submit(requests, commit, call),
                 stored -> {
-                    topics.forEach(call.history().offsets()::committed);
                     // The coordinator may already know that a topic was deleted.
                     pending.forEach(one -> Optional.ofNullable(stored.failures().get(one.partition()))
                             .ifPresent(failure -> one.refusal().accept(KafkaErrors.of(failure.code()))));
                     return response;
                 },
                 failure -> {
-                    if (commit.fromConsumer() && failure.code() == ErrorCode.UNKNOWN_MEMBER) {
-                        topics.forEach(call.history().offsets()::rejected);
-                    }
                     pending.forEach(one -> one.refusal().accept(error.apply(failure.code())));
                     return response;
                 });

@@ -295,7 +295,7 @@ final class FetchCall {
         }
         Set<String> names =
                 elsewhere.stream().map(fetched -> nameOf(fetched.wanted())).collect(Collectors.toSet());
-        var _ = LeaderHints.of(names, requests, call).whenComplete((hints, _) -> {
+        var _ = LeaderHints.of(names, requests, topics, call).whenComplete((hints, _) -> {
             if (hints != null) {
                 point(response, elsewhere, hints);
             }

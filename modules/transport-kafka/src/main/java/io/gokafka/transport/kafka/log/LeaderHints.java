@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.log;
 
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.Endpoint;
 import io.gokafka.transport.kafka.api.KafkaBrokers;
@@ -38,7 +39,8 @@ public record LeaderHints(Map<String, Map<Integer, Leader>> leaders, List<Node> 
     }
 
     /** Fetches hints from the broker. The future never fails, because hints are optional. */
-    public static CompletableFuture<LeaderHints> of(Set<String> topics, Requests requests, Call call) {
+    public static CompletableFuture<LeaderHints> of(
+            Set<String> topics, Requests requests, TopicDirectory directory, Call call) {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(NONE);
         }
@@ -46,13 +48,13 @@ public record LeaderHints(Map<String, Map<Integer, Leader>> leaders, List<Node> 
         // The caller is on a thread that completes responses, and submitting a request may block.
         Thread.ofVirtual().name("kafka-leader-hints").start(() -> {
             var _ = requests.submit(new Metadata(List.copyOf(topics), false, false), call.context())
-                    .handle((known, fault) -> fault == null ? of(known, call.endpoint()) : NONE)
+                    .handle((known, fault) -> fault == null ? of(known, directory, call.endpoint()) : NONE)
                     .whenComplete((known, fault) -> hints.complete(fault == null ? known : NONE));
         });
         return hints;
     }
 
-    private static LeaderHints of(Metadata.Result known, Endpoint endpoint) {
+    private static LeaderHints of(Metadata.Result known, TopicDirectory directory, Endpoint endpoint) {
         Map<String, Map<Integer, Leader>> leaders = new HashMap<>();
         Set<Node> nodes = new LinkedHashSet<>();
         for (Metadata.Topic topic : known.topics()) {
@@ -61,7 +63,7 @@ public record LeaderHints(Map<String, Map<Integer, Leader>> leaders, List<Node> 
                         .leader()
                         .flatMap(known::broker)
                         .flatMap(broker -> KafkaBrokers.node(broker, endpoint));
-                if (node.isPresent()) {
+                if (node.isPresent() && directory.mayAdvertiseTerm(topic.id(), partition.term())) {
                     Leader leader = new Leader(node.get().id(), Math.toIntExact(partition.term()));
                     leaders.computeIfAbsent(topic.name(), _ -> new HashMap<>()).put(partition.partition(), leader);
                     nodes.add(node.get());

@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.log;
 
 import io.gokafka.api.request.Requests;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaBrokers.Node;
 import java.util.List;
@@ -24,13 +25,17 @@ final class ProduceAnswer {
      * @param answer contains the outcomes' topics, but no partitions yet
      */
     static CompletableFuture<ProduceResponseData> of(
-            ProduceResponseData answer, List<ProduceOutcome> outcomes, Call call, Requests requests) {
+            ProduceResponseData answer,
+            List<ProduceOutcome> outcomes,
+            Call call,
+            Requests requests,
+            TopicDirectory topics) {
         CompletableFuture<?>[] all =
                 outcomes.stream().map(ProduceOutcome::result).toArray(CompletableFuture<?>[]::new);
         CompletableFuture<ProduceResponseData> complete = new CompletableFuture<>();
         var _ = CompletableFuture.allOf(all).whenComplete((_, _) -> {
             Set<String> elsewhere = elsewhere(outcomes, call);
-            var _ = LeaderHints.of(elsewhere, requests, call)
+            var _ = LeaderHints.of(elsewhere, requests, topics, call)
                     .thenApply(hints -> fill(answer, outcomes, call.version(), hints))
                     .whenComplete((filled, defect) -> settle(complete, filled, defect));
         });

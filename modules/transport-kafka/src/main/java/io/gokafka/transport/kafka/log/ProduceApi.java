@@ -76,7 +76,7 @@ final class ProduceApi extends AbstractApi<ProduceRequestData> {
                 }
             }
         }
-        CompletableFuture<ProduceResponseData> answer = ProduceAnswer.of(result, outcomes, call, requests);
+        CompletableFuture<ProduceResponseData> answer = ProduceAnswer.of(result, outcomes, call, requests, topics);
         return isAnswered(request) ? answer : answer.thenApply(ProduceApi::endIfFailed);
     }
 

@@ -37,7 +37,7 @@ record ShareLeaders(Map<SharedPartition, String> topics, LeaderHints hints) {
         Map<SharedPartition, String> topics = new HashMap<>();
         partitions.forEach(partition ->
                 partition.topicId().flatMap(directory::find).ifPresent(topic -> topics.put(partition, topic.name())));
-        return LeaderHints.of(Set.copyOf(topics.values()), requests, call)
+        return LeaderHints.of(Set.copyOf(topics.values()), requests, directory, call)
                 .thenApply(hints -> new ShareLeaders(topics, hints));
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Wire;
 import io.gokafka.transport.kafka.api.World;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class MetadataApiTest {
     private final Asked broker = World.cluster();
-    private final MetadataApi api = new MetadataApi(broker);
+    private final MetadataApi api = new MetadataApi(broker, TopicDirectory.EMPTY);
 
     @Test
     void noListOfTopicsMeansAllAndAnEmptyOneMeansNone() {

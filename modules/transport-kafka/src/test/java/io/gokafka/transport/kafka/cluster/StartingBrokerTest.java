@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.cluster;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Api;
 import io.gokafka.transport.kafka.api.Asked;
 import io.gokafka.transport.kafka.api.Call;
@@ -33,16 +34,19 @@ class StartingBrokerTest {
     void namedTopicIsNotDescribedWithoutPartitions() throws InterruptedException {
         MetadataRequestData.MetadataRequestTopic topic =
                 new MetadataRequestData.MetadataRequestTopic().setName("orders");
-        assertClosesTheConnection(new MetadataApi(broker), new MetadataRequestData().setTopics(List.of(topic)));
+        assertClosesTheConnection(
+                new MetadataApi(broker, TopicDirectory.EMPTY), new MetadataRequestData().setTopics(List.of(topic)));
     }
 
     @Test
     void listOfBrokersIsNotAnEmptyOne() throws InterruptedException {
-        assertClosesTheConnection(new MetadataApi(broker), new MetadataRequestData().setTopics(List.of()));
+        assertClosesTheConnection(
+                new MetadataApi(broker, TopicDirectory.EMPTY), new MetadataRequestData().setTopics(List.of()));
     }
 
     @Test
     void listOfTopicsIsNotAnEmptyOne() throws InterruptedException {
-        assertClosesTheConnection(new MetadataApi(broker), new MetadataRequestData().setTopics(null));
+        assertClosesTheConnection(
+                new MetadataApi(broker, TopicDirectory.EMPTY), new MetadataRequestData().setTopics(null));
     }
 }

@@ -23,11 +23,13 @@ import io.gokafka.broker.security.access.Caller;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rights that the feature's requests need. */
@@ -103,7 +105,10 @@ final class BackupRules {
                         .map(group -> new DescribeBackupContent.Group(
                                 group.name(),
                                 group.isQueue(),
-                                group.topics().stream().filter(who::sees).toList()))
+                                group.topics().stream().filter(who::sees).toList(),
+                                group.offsets().entrySet().stream()
+                                        .filter(each -> who.sees(each.getKey().topic()))
+                                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))))
                         .toList(),
                 all.excludedTopics().stream().filter(who::sees).toList(),
                 all.lacks().stream()

@@ -305,7 +305,10 @@ final class RestoreRequestsTest {
         DescribeBackupContent.Topic orders =
                 new DescribeBackupContent.Topic(TOPIC, 1, 3, content.backup().bytes(), 1);
         assertEquals(List.of(orders, new DescribeBackupContent.Topic("scratch", 2, 3, 0, 0)), content.topics());
-        assertEquals(List.of(new DescribeBackupContent.Group("readers", false, List.of(TOPIC))), content.groups());
+        assertEquals(
+                List.of(new DescribeBackupContent.Group(
+                        "readers", false, List.of(TOPIC), Map.of(new TopicPartition(TOPIC, 0), 1L))),
+                content.groups());
         assertHas(cluster().refusal(request(false, false, "scrach")).message(), "does not contain topic 'scrach'");
         CheckRestore.Result plan = cluster().ask(new CheckRestore(request(false, false, "scratch")));
         assertEquals(List.of(orders), plan.topics());

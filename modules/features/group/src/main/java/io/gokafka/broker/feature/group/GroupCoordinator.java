@@ -35,7 +35,6 @@ import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.state.PartitionSets;
-import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import io.gokafka.broker.feature.group.topics.Topics;
 import io.gokafka.broker.partition.write.TransactionCheck;
@@ -125,7 +124,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.membership = new MembershipDecisions(topics, heartbeats);
         this.migration = new Migration(topics, settings, classic);
         CommitChecks checks = new CommitChecks(classic);
-        this.offsets = new OffsetDecisions(topics, settings, checks, new RestoredOffsets(topics, transactions.level()));
+        this.offsets = new OffsetDecisions(topics, settings, checks, transactions.level());
         this.transactional = new TransactionalCommits(writer, offsets, transactions, clock);
         this.removal = new OffsetRemoval(topics, classic);
         this.descriptions = new Descriptions(classic);
@@ -282,7 +281,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
             return request.transaction()
                     .map(transaction -> transactional.commit(request, transaction, caller))
                     .orElseGet(() -> writer.askedBy(caller)
-                            .decide(request.group(), group -> offsets.commit(group, request, caller, clock.millis())));
+                            .decide(request.group(), group -> offsets.commit(group, request, clock.millis())));
         });
     }
 
@@ -315,27 +314,8 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return KafkaOffsetsFormat.of(stored);
     }
 
-    /** Reads offsets. If the caller may start reading at a restored one, the result waits for {@code watch}. */
-    CompletableFuture<FetchOffsets.Result> fetch(
-            FetchOffsets request, RequestContext caller, Function<RestoredPositions, CompletableFuture<Void>> watch) {
-        record Read(FetchOffsets.Result result, List<RestoredPositions.Position> restored) {}
-        return query(
-                        request.group(),
-                        group -> new Read(
-                                offsets.fetch(group, request),
-                                offsets.restored().toWatch(group, request, caller)))
-                .thenCompose(read -> read.restored().isEmpty()
-                        ? CompletableFuture.completedFuture(read.result())
-                        : watch.apply(new RestoredPositions(
-                                        request.group(), RestoreMark.Reader.of(caller), read.restored()))
-                                .thenApply(_ -> read.result()));
-    }
-
-    /** Stores that a client has started reading at some restored offsets, so that it may commit them. Idempotent. */
-    CompletableFuture<Boolean> addReader(RestoredPositions read) {
-        return ERRORS.translate(() ->
-                        writer.decide(read.group(), group -> offsets.restored().addReader(group, read)))
-                .thenCompose(isDone -> isDone ? CompletableFuture.completedFuture(true) : addReader(read));
+    CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
+        return query(request.group(), group -> offsets.fetch(group, request));
     }
 
     CompletableFuture<CoordinatedOffsets> exportOffsets(String name) {

@@ -118,10 +118,7 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         context.provide(ShareGroups.class, shares);
         RecoveredOffsets recovered =
                 new RecoveredOffsets(kernel.self(), kernel.metadata()::image, kernel.partitionLeaders());
-        RestoredReads restored = new RestoredReads(kernel.caller(), coordinators, new ReadWatches(System::nanoTime));
-        restored.addTo(context.requests(), kernel.fetchObservers());
-        new GroupHandlers(kernel, coordinators, kernel.topicCreation(), shares, recovered, restored)
-                .addTo(context.requests());
+        new GroupHandlers(kernel, coordinators, kernel.topicCreation(), shares, recovered).addTo(context.requests());
         context.addJob(Worker.of(
                 "recovered-offsets", RecoveredOffsets.INTERVAL, () -> recovered.storeAll(coordinators.leading())));
         RepeatedOffsets repeated = new RepeatedOffsets(kernel.hosted(), clock);

@@ -17,11 +17,13 @@ import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.KeyListing;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
+import java.util.function.Supplier;
 
 /** The handlers of groups: they find the group's coordinator and pass on. */
 final class GroupHandlers {
@@ -30,7 +32,7 @@ final class GroupHandlers {
     private final TopicCreation creation;
     private final ShareGroupService shares;
     private final RecoveredOffsets recovered;
-    private final RestoredReads restored;
+    private final Supplier<ClusterImage> image;
     private final KeyListing<GroupCoordinator, ListGroups.Group> listing;
 
     GroupHandlers(
@@ -38,10 +40,9 @@ final class GroupHandlers {
             CoordinatorRuntime<GroupCoordinator> coordinators,
             TopicCreation creation,
             ShareGroupService shares,
-            RecoveredOffsets recovered,
-            RestoredReads restored) {
+            RecoveredOffsets recovered) {
         this.recovered = recovered;
-        this.restored = restored;
+        this.image = kernel.metadata()::image;
         this.shares = shares;
         this.listing = new KeyListing<>(
                 kernel,
@@ -65,8 +66,10 @@ final class GroupHandlers {
                 (CommitOffsets r, RequestContext c) -> coordinator(r.group()).commit(r, c));
         router.add(
                 FetchOffsets.class,
-                (FetchOffsets r, RequestContext c) ->
-                        coordinator(r.group()).fetch(r, c, restored::watch).thenCompose(recovered::correct));
+                (FetchOffsets r, RequestContext c) -> coordinator(r.group())
+                        .fetch(r)
+                        .thenCompose(recovered::correct)
+                        .thenApply(offsets -> ForeignEpochs.drop(offsets, image.get())));
         router.add(
                 DescribeGroup.class,
                 (DescribeGroup r, RequestContext c) -> coordinator(r.group()).describe(r));

@@ -9,11 +9,9 @@ import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.RedriveProgress;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.feature.contract.GroupOffsets;
-import io.gokafka.broker.feature.group.RestoredOffsets.Verdict;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.share.ShareDecisions;
 import io.gokafka.broker.feature.group.state.ChangeSize;
@@ -22,9 +20,9 @@ import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.state.PendingOffset;
-import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.topics.Topics;
+import io.gokafka.broker.state.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,24 +35,24 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * How far a group has read: functions of the group's state and the request. A refusal is a {@link RequestException}.
  */
-record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks checks, RestoredOffsets restored) {
+record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks checks, Supplier<FeatureLevel> level) {
     /** The most offsets removed in one decision. */
     static final int CHUNK = 1_000;
 
     /** An upper bound of what the removal of an offset takes beside its group's name, with the longest name of a topic. */
     private static final int REMOVAL_BYTES = 300;
 
-    Outcome<CommitOffsets.Result> commit(Group group, CommitOffsets request, RequestContext caller, long now) {
+    Outcome<CommitOffsets.Result> commit(Group group, CommitOffsets request, long now) {
         checks.checkCommit(group, request.member(), request.offsets().keySet());
         return store(
                 group,
                 request,
-                caller,
                 now,
                 (partition, offset) -> new GroupRecord.Offset(
                         group.name(), partition, Optional.of(keepingSentLetters(group, partition, offset))));
@@ -73,19 +71,13 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
 
     /** The same for offsets that wait for the end of a transaction, of which this is the number. The answer is never empty. */
     Outcome<Optional<CommitOffsets.Result>> commit(
-            Group group,
-            CommitOffsets request,
-            RequestContext caller,
-            long now,
-            ProducerIdentity producer,
-            long transaction) {
+            Group group, CommitOffsets request, long now, ProducerIdentity producer, long transaction) {
         checks.checkInTransaction(group, request.member(), request.offsets().keySet());
         checkRoomToWait(group, producer.id(), request.offsets().keySet());
         request.offsets().keySet().forEach(partition -> refuseIfCreatedAgain(group, partition.topic()));
         Outcome<CommitOffsets.Result> stored = store(
                 group,
                 request,
-                caller,
                 now,
                 (partition, offset) -> new GroupRecord.Pending(
                         group.name(),
@@ -139,20 +131,17 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     private Outcome<CommitOffsets.Result> store(
             Group group,
             CommitOffsets request,
-            RequestContext caller,
             long now,
             BiFunction<TopicPartition, StoredOffset, GroupRecord> record) {
-        Map<TopicPartition, Verdict> verdicts = restored.checkCommit(group, request, caller, now);
+        refuseFormerMember(group, request);
         checkRoom(group, request.offsets().keySet());
         List<GroupRecord> changes = new ArrayList<>();
         Map<TopicPartition, Failure> failures = new HashMap<>();
         request.offsets().forEach((partition, offset) -> {
             try {
                 StoredOffset stored = stored(group, partition, offset, now);
-                Verdict verdict = verdicts.getOrDefault(partition, Verdict.STORE);
-                if (verdict != Verdict.IGNORE && !isOfReplacedTopic(group, partition)) {
-                    changes.add(record.apply(
-                            partition, verdict == Verdict.REWIND ? stored.with(RestoreMark.UNREAD) : stored));
+                if (!isOfReplacedTopic(group, partition)) {
+                    changes.add(record.apply(partition, stored));
                 }
             } catch (RequestException e) {
                 failures.put(partition, e.failure());
@@ -162,6 +151,25 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
             throw failures.values().iterator().next().toException();
         }
         return new Outcome<>(changes, new CommitOffsets.Result(failures));
+    }
+
+    /**
+     * Java's consumer commits with its member ID but no epoch once it has left the group. That position may be from before a restore, and would keep
+     * the group from replaying.
+     */
+    private void refuseFormerMember(Group group, CommitOffsets request) {
+        if (request.member().filter(member -> member.epoch() < 0).isEmpty()) {
+            return;
+        }
+        for (TopicPartition partition : request.offsets().keySet()) {
+            StoredOffset stored = group.offsets().get(partition);
+            if (stored != null && stored.isRestored() && !topics.isGone(stored)) {
+                throw new RequestException(
+                        ErrorCode.UNKNOWN_MEMBER,
+                        "the offset for " + partition + " was restored, and this consumer has left group "
+                                + group.name() + "; rejoin the group");
+            }
+        }
     }
 
     /**
@@ -200,6 +208,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         } else {
             checks.checkCommit(group, Optional.empty(), wanted.partitions());
         }
+        boolean isRestored = source != OffsetImport.Source.LINK && level.get().includes(FeatureLevel.RESTORED_OFFSETS);
         OffsetImport allowed = overrides ? wanted : wanted.allowedBy(export(group));
         List<GroupRecord> changes = new ArrayList<>();
         allowed.put().forEach((partition, offset) -> {
@@ -207,9 +216,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
             // The group's members may still hold the partitions of the replaced topic.
             Optional<TopicMark> topic = overrides ? Optional.of(present(partition)) : stored.topic();
             changes.add(new GroupRecord.Offset(
-                    group.name(),
-                    partition,
-                    Optional.of(new StoredOffset(stored.offset(), topic, true, restored.markFor(group, source)))));
+                    group.name(), partition, Optional.of(new StoredOffset(stored.offset(), topic, true, isRestored))));
         });
         allowed.removed()
                 .forEach(partition -> changes.add(new GroupRecord.Offset(group.name(), partition, Optional.empty())));

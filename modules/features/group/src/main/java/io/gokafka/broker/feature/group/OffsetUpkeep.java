@@ -36,7 +36,7 @@ record OffsetUpkeep(
     static final Duration HUSK_KEPT = Duration.ofMinutes(10);
 
     /** Offsets noted in one decision: they have notes of up to 12 KiB, and what is appended at once stays below 1 MiB. */
-    static final int NOTED_AT_ONCE = 50;
+    private static final int NOTED_AT_ONCE = 50;
 
     OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks, CoordinatorClock clock) {
         this(topics, settings, checks, clock, new RecentSubscriptions(settings.offsetsRetention(), clock));
@@ -152,7 +152,7 @@ record OffsetUpkeep(
                         new CommittedOffset(offset.offset(), offset.metadata(), now),
                         stored.topic(),
                         false,
-                        stored.restore())
+                        stored.isRestored())
                 : new StoredOffset(offset, Optional.of(topic));
     }
 

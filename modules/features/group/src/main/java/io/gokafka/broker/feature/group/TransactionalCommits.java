@@ -72,8 +72,7 @@ final class TransactionalCommits {
                                 request.group(),
                                 group -> commit.isVoid(transaction)
                                         ? Outcome.unchanged(Optional.<CommitOffsets.Result>empty())
-                                        : offsets.commit(
-                                                group, request, caller, clock.millis(), in.producer(), transaction)))
+                                        : offsets.commit(group, request, clock.millis(), in.producer(), transaction)))
                 .whenComplete((_, _) -> inFlight.close(commit))
                 .thenCompose(result -> result.map(CompletableFuture::completedFuture)
                         .orElseGet(() -> commit(request, in, caller, questions - 1)));

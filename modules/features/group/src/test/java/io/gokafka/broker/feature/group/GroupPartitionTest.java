@@ -16,7 +16,6 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.ProducerIdentity;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.api.security.Rights;
@@ -179,11 +178,7 @@ final class GroupPartitionTest {
 
     private Map<TopicPartition, Long> offsets() {
         FetchOffsets request = new FetchOffsets("readers", Optional.empty());
-        return state
-                .result(partition.coordinator().fetch(request, RequestContext.LOCAL, GroupWorld::watchNothing))
-                .offsets()
-                .entrySet()
-                .stream()
+        return state.result(partition.coordinator().fetch(request)).offsets().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().offset()));
     }
 

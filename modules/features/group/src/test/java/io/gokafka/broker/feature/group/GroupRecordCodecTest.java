@@ -19,7 +19,6 @@ import io.gokafka.broker.feature.group.state.Identity;
 import io.gokafka.broker.feature.group.state.Member;
 import io.gokafka.broker.feature.group.state.PartitionSets;
 import io.gokafka.broker.feature.group.state.PendingOffset;
-import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.feature.group.state.ShareMember;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.state.Subscription;
@@ -173,15 +172,17 @@ final class GroupRecordCodecTest {
     }
 
     @Test
-    void aRestoredOffsetKeepsItsReaders() {
-        RestoreMark mark = RestoreMark.UNREAD.with(new RestoreMark.Reader(-2, 3));
-        StoredOffset stored = new StoredOffset(new CommittedOffset(64, "n", 3), TOPIC, true, Optional.of(mark));
-        assertFormat("0a8001026e06012000000000000000010000000000000002d00f02020306", stored);
+    void aRestoredOffsetIsMarked() {
+        StoredOffset stored = new StoredOffset(new CommittedOffset(64, "n", 3), TOPIC, true, true);
+        assertFormat("0a8001026e06012000000000000000010000000000000002d00f0200", stored);
 
         GroupRecord change = new GroupRecord.Offset("g", new TopicPartition("t", 1), Optional.of(stored));
         StateRecord bytes = GroupRecordCodec.encode(change);
         assertEquals(change, GroupRecordCodec.decode(bytes.key(), bytes.value()));
         assertEquals(FeatureLevel.RESTORED_OFFSETS, bytes.needs());
+
+        byte[] withReaders = HexFormat.of().parseHex("0a8001026e06012000000000000000010000000000000002d00f02020306");
+        assertEquals(change, GroupRecordCodec.decode(bytes.key(), withReaders));
     }
 
     @Test

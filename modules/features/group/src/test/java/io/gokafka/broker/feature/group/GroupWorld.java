@@ -183,11 +183,7 @@ final class GroupWorld {
     }
 
     CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
-        return coordinator.fetch(request, RequestContext.LOCAL, GroupWorld::watchNothing);
-    }
-
-    static CompletableFuture<Void> watchNothing(RestoredPositions unused) {
-        return CompletableFuture.completedFuture(null);
+        return coordinator.fetch(request);
     }
 
     DescribeGroup.Result describe() {

@@ -2,7 +2,6 @@ package io.gokafka.broker.feature.group;
 
 import static io.gokafka.broker.feature.group.GroupWorld.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
@@ -10,21 +9,16 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.feature.group.state.RestoreMark;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +27,6 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 final class RestoredTopicsTest {
     private static final TopicPartition ZERO = new TopicPartition("t", 0);
-    private static final FetchOffsets BY_NAME = new FetchOffsets(GroupWorld.GROUP, Optional.of(List.of(ZERO)));
     private static final long RESTORED = 3;
     private static final long OLD_POSITION = 13;
 
@@ -104,72 +97,10 @@ final class RestoredTopicsTest {
     }
 
     @Test
-    void aConsumerWithoutAGroupHasToStartAtTheRestoredOffset() {
+    void aConsumerThatAssignsItsOwnPartitionsCommitsAnyPosition() {
         leaveAfterTheRestore();
-        for (int attempt = 0; attempt < 3; attempt++) {
-            assertRejected(commitAs("billing", Optional.empty()));
-            assertEquals(RESTORED, committed());
-            world.failOver();
-        }
-
-        startReading("billing");
-        world.failOver();
-        result(commitAs("billing", Optional.empty()));
+        result(world.commit(Optional.empty(), ZERO, OLD_POSITION));
         assertEquals(OLD_POSITION, committed());
-    }
-
-    @Test
-    void fetchingTheOffsetAdmitsNobody() {
-        leaveAfterTheRestore();
-        assertEquals(1, fetchByName("billing").size());
-
-        assertRejected(commitAs("billing", Optional.empty()));
-        assertEquals(RESTORED, committed());
-    }
-
-    @Test
-    void theOffsetIsReturnedOnlyOnceItIsWatched() {
-        leaveAfterTheRestore();
-        CompletableFuture<Void> watching = new CompletableFuture<>();
-        CompletableFuture<FetchOffsets.Result> fetch =
-                world.coordinator().fetch(BY_NAME, client("billing"), _ -> watching);
-        assertEquals(RESTORED, committed()); // a later read has finished
-
-        assertFalse(fetch.isDone());
-        watching.complete(null);
-        assertEquals(Set.of(ZERO), result(fetch).offsets().keySet());
-    }
-
-    @Test
-    void aKnownReaderIsNotWatchedAgain() {
-        leaveAfterTheRestore();
-        startReading("billing");
-
-        assertEquals(List.of(), fetchByName("billing"));
-    }
-
-    @Test
-    void repeatingTheRestoredOffsetIsAcknowledgedAndKeepsTheMark() {
-        leaveAfterTheRestore();
-        result(commitAs("billing", Optional.empty(), ZERO, CommittedOffset.of(RESTORED)));
-
-        assertRejected(commitAs("billing", Optional.empty()));
-        assertRejected(commitAs("billing", Optional.empty(), ZERO, new CommittedOffset(RESTORED, "new metadata", 0)));
-    }
-
-    @Test
-    void aToolMayMoveTheOffsetBackButAnOldPositionMayNot() {
-        leaveAfterTheRestore();
-        assertRejected(commitAs("billing", Optional.empty(), ZERO, new CommittedOffset(1, "", 0, 7)));
-        assertRejected(
-                commitAs("billing", Optional.of(new CommitOffsets.Member("a", -1)), ZERO, CommittedOffset.of(1)));
-
-        result(commitAs("streams-reset", Optional.empty(), ZERO, CommittedOffset.of(1)));
-
-        assertEquals(1, committed());
-        assertRejected(commitAs("streams-reset", Optional.empty()));
-        startReading("billing");
-        result(commitAs("billing", Optional.empty()));
     }
 
     @Test
@@ -183,58 +114,12 @@ final class RestoredTopicsTest {
     }
 
     @Test
-    void aLateReportDoesNotCountForTheNextRestore() {
-        leaveAfterTheRestore();
-        List<RestoredPositions> earlier = fetchByName("billing");
-        world.metadata.delete("t");
-        importInto("t", OffsetImport.Source.RESTORE);
-
-        earlier.forEach(read -> result(world.coordinator().addReader(read)));
-
-        assertRejected(commitAs("billing", Optional.empty()));
-    }
-
-    @Test
-    void aReaderOfManyPartitionsMayCommitThemAll() {
-        leaveAfterTheRestore();
-        int count = 2 * OffsetUpkeep.NOTED_AT_ONCE + 1;
-        world.metadata.create("wide", count);
-        List<TopicPartition> all = IntStream.range(0, count)
-                .mapToObj(number -> new TopicPartition("wide", number))
-                .toList();
-        OffsetImport offsets = new OffsetImport(
-                all.stream().collect(Collectors.toMap(each -> each, _ -> CommittedOffset.of(RESTORED))), Set.of());
-        result(world.coordinator().importOffsets(GroupWorld.GROUP, offsets, OffsetImport.Source.RESTORE, () -> {}));
-        assertRejected(commitTo(all.getLast()));
-
-        fetchByName("billing", new FetchOffsets(GroupWorld.GROUP, Optional.of(all)))
-                .forEach(read -> result(world.coordinator().addReader(read)));
-
-        all.forEach(partition -> result(commitTo(partition)));
-    }
-
-    @Test
-    void manyReadersNeitherAdmitAStaleConsumerNorLockOutANewOne() {
-        leaveAfterTheRestore();
-        for (int reader = 0; reader < 2 * RestoreMark.MAX_READERS; reader++) {
-            startReading("tool-" + reader);
-        }
-        assertRejected(commitAs("billing", Optional.empty()));
-
-        startReading("billing");
-        result(commitAs("billing", Optional.empty()));
-    }
-
-    @Test
     void aMemberThatHasLeftIsRejectedUntilAnotherClientCommits() {
         leaveAfterTheRestore();
-        Optional<CommitOffsets.Member> former = Optional.of(new CommitOffsets.Member("a", -1));
-        startReading("billing-1");
-        assertRejected(commitAs("billing-1", former));
-
-        startReading("billing-2");
-        result(commitAs("billing-2", Optional.empty()));
-        result(commitAs("billing-1", former));
+        world.failOver();
+        assertRejected(commitAfterLeaving(ZERO));
+        result(world.commit(Optional.empty(), ZERO, RESTORED + 1));
+        result(commitAfterLeaving(ZERO));
     }
 
     @Test
@@ -242,16 +127,16 @@ final class RestoredTopicsTest {
         leaveAfterTheRestore();
         world.level = FeatureLevel.JGROUPS_RAFT;
         importInto("restored", OffsetImport.Source.RESTORE);
-        result(commitTo(new TopicPartition("restored", 0)));
+        result(commitAfterLeaving(new TopicPartition("restored", 0)));
     }
 
     @Test
     void aRestoreWithoutReplaceMarksItsOffsetsAndALinkDoesNot() {
         leaveAfterTheRestore();
         importInto("restored", OffsetImport.Source.RESTORE);
-        assertRejected(commitTo(new TopicPartition("restored", 0)));
+        assertRejected(commitAfterLeaving(new TopicPartition("restored", 0)));
         importInto("mirrored", OffsetImport.Source.LINK);
-        result(commitTo(new TopicPartition("mirrored", 0)));
+        result(commitAfterLeaving(new TopicPartition("mirrored", 0)));
     }
 
     private void importInto(String topic, OffsetImport.Source source) {
@@ -263,47 +148,13 @@ final class RestoredTopicsTest {
         endRestore();
     }
 
-    private CompletableFuture<CommitOffsets.Result> commitTo(TopicPartition partition) {
-        return commitAs("billing", Optional.empty(), partition, CommittedOffset.of(OLD_POSITION));
+    private CompletableFuture<CommitOffsets.Result> commitAfterLeaving(TopicPartition partition) {
+        return world.commit(Optional.of(new CommitOffsets.Member("a", -1)), partition, OLD_POSITION);
     }
 
     private void leaveAfterTheRestore() {
         endRestore();
         var _ = world.stay("a", GroupHeartbeat.LEAVE);
-    }
-
-    private void startReading(String clientId) {
-        fetchByName(clientId).forEach(read -> result(world.coordinator().addReader(read)));
-    }
-
-    private List<RestoredPositions> fetchByName(String clientId) {
-        return fetchByName(clientId, BY_NAME);
-    }
-
-    /** Returns what the replicas were asked to watch. */
-    private List<RestoredPositions> fetchByName(String clientId, FetchOffsets request) {
-        List<RestoredPositions> watched = new ArrayList<>();
-        result(world.coordinator().fetch(request, client(clientId), positions -> {
-            watched.add(positions);
-            return CompletableFuture.completedFuture(null);
-        }));
-        return watched;
-    }
-
-    private CompletableFuture<CommitOffsets.Result> commitAs(String clientId, Optional<CommitOffsets.Member> member) {
-        return commitAs(clientId, member, ZERO, CommittedOffset.of(OLD_POSITION));
-    }
-
-    private CompletableFuture<CommitOffsets.Result> commitAs(
-            String clientId, Optional<CommitOffsets.Member> member, TopicPartition partition, CommittedOffset offset) {
-        return world.coordinator()
-                .commit(
-                        new CommitOffsets(GroupWorld.GROUP, member, Map.of(partition, offset), Optional.empty(), true),
-                        client(clientId));
-    }
-
-    private static RequestContext client(String clientId) {
-        return new RequestContext(clientId, "127.0.0.1:50000");
     }
 
     private static void assertRejected(CompletableFuture<CommitOffsets.Result> commit) {

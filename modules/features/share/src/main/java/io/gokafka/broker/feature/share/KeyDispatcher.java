@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.KeyWaits;
@@ -52,7 +53,10 @@ final class KeyDispatcher implements Dispatcher {
         this.clock = clock;
         this.memory = services.ordering();
         this.reader = new JobReader(log, isolation, services.reads(), memory.batches());
-        this.order = new KeyOrder(state, clock.get());
+        List<OffsetGap> gaps = services.image()
+                .usedOffsets()
+                .gaps(state.key().topicId(), state.key().partition());
+        this.order = new KeyOrder(state, gaps, clock.get());
         this.records = new GuardedPartition(order.partition());
         this.isBusy = records::mayBeInUse;
         handover.add(isBusy);

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
@@ -48,7 +49,7 @@ final class KeyOrder {
 
     private long readsAgainAt;
 
-    KeyOrder(ShareState state, Moment now) {
+    KeyOrder(ShareState state, List<OffsetGap> gaps, Moment now) {
         Duration lock = now.config().recordLockDuration().plus(CLOCK_MARGIN);
         long longest = Math.max(lock.toMillis(), now.config().maxRetryBackoff().toMillis());
         List<Range> dead = new ArrayList<>();
@@ -78,6 +79,7 @@ final class KeyOrder {
                         state.dead(),
                         state.dropped(),
                         state.expired()),
+                gaps,
                 now);
     }
 

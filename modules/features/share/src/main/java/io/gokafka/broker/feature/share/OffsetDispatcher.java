@@ -1,9 +1,11 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.feature.share.SharePartition.Moment;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.partition.read.PartitionReader;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -18,7 +20,10 @@ final class OffsetDispatcher implements Dispatcher {
         this.log = hosted.reader();
         this.clock = clock;
         this.reader = new QueueReader(log, services.reads());
-        this.records = new GuardedPartition(new SharePartition(state, clock.get()));
+        List<OffsetGap> gaps = services.image()
+                .usedOffsets()
+                .gaps(state.key().topicId(), state.key().partition());
+        this.records = new GuardedPartition(new SharePartition(state, gaps, clock.get()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RawRecord;
 import io.gokafka.api.record.RawRecords;
@@ -63,6 +64,7 @@ final class QueueMeter {
                                 state,
                                 topic.name(),
                                 measures.getOrDefault(state.key(), UNKNOWN),
+                                image.usedOffsets().gaps(topic.id(), state.key().partition()),
                                 services.settings()
                                         .configOf(image, state.key().group())
                                         .isOrderedByKey()))
@@ -147,15 +149,16 @@ final class QueueMeter {
     }
 
     /** Available records that retention has deleted count as expired, not as lag. Pure. */
-    static QueueFigures stats(ShareState state, String topic, Measure measure, boolean isOrderedByKey) {
+    static QueueFigures stats(
+            ShareState state, String topic, Measure measure, List<OffsetGap> gaps, boolean isOrderedByKey) {
         long logStart = measure.logStartOffset();
         long start = Math.max(state.endOffset(), logStart);
-        long lag = Math.max(0, measure.readableEnd() - start);
+        long lag = OffsetGap.countOutside(gaps, start, measure.readableEnd());
         for (Range range : state.ranges()) {
             long first =
                     range.stage() == Stage.AVAILABLE ? Math.max(range.firstOffset(), logStart) : range.firstOffset();
             if (first <= range.lastOffset()) {
-                lag += range.lastOffset() - first + 1;
+                lag += OffsetGap.countOutside(gaps, first, range.lastOffset() + 1);
                 start = Math.min(start, first);
             }
         }
@@ -173,23 +176,23 @@ final class QueueMeter {
                 lag == 0 ? -1 : measure.oldestTimestamp(),
                 measure.delayed(),
                 Math.max(state.dropped(), measure.dropped()),
-                expired(state, measure),
+                expired(state, measure, gaps),
                 isOrderedByKey,
                 measure.keyWaits().filter(_ -> isOrderedByKey));
     }
 
     /** A leader that has loaded the queue knows best: a member may still finish a deleted record that it holds. */
-    private static long expired(ShareState state, Measure measure) {
+    private static long expired(ShareState state, Measure measure, List<OffsetGap> gaps) {
         long logStart = measure.logStartOffset();
         if (measure.expired() >= 0 || logStart < 0) {
             return measure.expired();
         }
         return state.expired()
-                + Math.max(0, logStart - state.endOffset())
+                + OffsetGap.countOutside(gaps, state.endOffset(), logStart)
                 + state.ranges().stream()
                         .filter(range -> range.stage() == Stage.AVAILABLE)
-                        .mapToLong(range ->
-                                Math.max(0, Math.min(logStart, range.lastOffset() + 1) - range.firstOffset()))
+                        .mapToLong(range -> OffsetGap.countOutside(
+                                gaps, range.firstOffset(), Math.min(logStart, range.lastOffset() + 1)))
                         .sum();
     }
 

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.ErrorCode;
@@ -108,6 +109,9 @@ final class SharePartition {
     /** Offsets without a record to deliver. Any leader would skip them again, so they are stored with the next change. */
     private final OffsetRanges<Stage> skipped = new OffsetRanges<>();
 
+    /** The offsets that restores have skipped. They never were jobs, so they do not count as expired. */
+    private final List<OffsetGap> gaps;
+
     private long end;
     private long locked;
     private int storing;
@@ -119,7 +123,8 @@ final class SharePartition {
     /** No lock ends earlier. Without meaning while there are no locks. */
     private long firstDeadline;
 
-    SharePartition(ShareState state, Moment now) {
+    SharePartition(ShareState state, List<OffsetGap> gaps, Moment now) {
+        this.gaps = gaps;
         end = state.endOffset();
         retried = state.retried();
         dead = state.dead();
@@ -177,7 +182,7 @@ final class SharePartition {
     /** Finishes withheld offsets that have no job. */
     void skipWithheld(long first, long last, boolean isExpired) {
         skipped.put(first, last, Stage.FINISHED);
-        expired += isExpired ? last - first + 1 : 0;
+        expired += isExpired ? OffsetGap.countOutside(gaps, first, last + 1) : 0;
     }
 
     /** The first available offsets from {@code from} on and below {@code readableEnd}, at most so many. */
@@ -357,10 +362,10 @@ final class SharePartition {
         if (first > last) {
             return 0;
         }
-        long count = Math.max(0, last + 1 - end);
+        long count = OffsetGap.countOutside(gaps, end, last + 1);
         for (Span<History> span : available.remove(first, last)) {
             skipped.put(span.first(), span.last(), Stage.FINISHED);
-            count += span.size();
+            count += OffsetGap.countOutside(gaps, span.first(), span.last() + 1);
         }
         if (last >= end) {
             skipped.put(end, last, Stage.FINISHED);

@@ -106,6 +106,7 @@ final class GroupProgressTest {
                 state,
                 PARTITION.topic(),
                 new Measure(logStart, logEnd, inFlight, 0, -1, -1, -1, waits),
+                List.of(),
                 waits.isPresent());
         SharePartition.Moment now = Moments.at(second * 1000L, Moments.config(5, 100, Duration.ZERO, true), 100);
         return progress.look(Map.of(PARTITION, Optional.of(state)), List.of(stats), now)

@@ -105,7 +105,7 @@ final class KeyOrderTest {
             random = new Random(seed);
             keys = random.ints(JOBS, 0, 1 + seed % 7).toArray();
             maxEntries = 1 + random.nextInt(30);
-            order = new KeyOrder(stored.toState(), Moments.at(0, CONFIG, 100));
+            order = new KeyOrder(stored.toState(), List.of(), Moments.at(0, CONFIG, 100));
         }
 
         void run() {
@@ -132,7 +132,7 @@ final class KeyOrderTest {
             writes.stream().filter(_ -> random.nextBoolean()).forEach(this::merge);
             writes.clear();
             deleted.removeIf(_ -> random.nextBoolean());
-            order = new KeyOrder(stored.toState(), now());
+            order = new KeyOrder(stored.toState(), List.of(), now());
         }
 
         private void compact(int step) {

@@ -87,7 +87,7 @@ final class SharePartitionModelTest {
                 records.set(first, last + 1, kind < 8);
                 first = last + 1;
             }
-            partition = new SharePartition(stored.toState(), now());
+            partition = new SharePartition(stored.toState(), List.of(), now());
         }
 
         void run() {
@@ -246,7 +246,7 @@ final class SharePartitionModelTest {
         private void changeLeader() {
             if (random.nextInt(4) == 0) {
                 stored.open(++term);
-                partition = new SharePartition(stored.toState(), now());
+                partition = new SharePartition(stored.toState(), List.of(), now());
                 unanswered.clear();
                 holders.clear();
                 Arrays.fill(countsOfTerm, 0);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.AcknowledgeType;
 import io.gokafka.api.request.Acknowledgement;
 import io.gokafka.api.request.ErrorCode;
@@ -30,7 +31,7 @@ final class SharePartitionTest {
     private long wallClockAheadMillis;
     private long logEnd = 1000;
     private final StoredShare stored = Moments.emptyState();
-    private SharePartition partition = new SharePartition(stored.toState(), now());
+    private SharePartition partition = new SharePartition(stored.toState(), List.of(), now());
 
     @Test
     void aBatchIsAcquiredToItsEndUnlessTheLimitIsExact() {
@@ -128,7 +129,7 @@ final class SharePartitionTest {
         for (long pause : List.of(1000L, 2000L, 4000L)) {
             assertEquals(1, acquire("a", 1, true).size());
             acknowledge("a", 0, 0, RELEASE);
-            partition = new SharePartition(stored.toState(), now());
+            partition = new SharePartition(stored.toState(), List.of(), now());
             millis += pause - 1;
             assertEquals(List.of(), acquire("a", 1, true));
             millis += 1;
@@ -201,6 +202,13 @@ final class SharePartitionTest {
         assertEquals(5, stored.toState().startOffset());
         acknowledge("a", 5, 9, ACCEPT);
         assertEquals(20, stored.toState().startOffset());
+    }
+
+    @Test
+    void theGapOfARestoreDoesNotCountAsExpired() {
+        partition = new SharePartition(stored.toState(), List.of(new OffsetGap(5, 105)), now());
+        partition.skipDeleted(110);
+        assertEquals(10, partition.expired());
     }
 
     private List<Acquired> acquire(String member, int records, boolean isExact) {

@@ -19,6 +19,9 @@ public record BackupContent(Point point, PortableStates states) {
     /** A page ends when its names have so many characters. */
     private static final int PAGE_CHARACTERS = 200_000;
 
+    /** What an offset counts for in a page, besides the name of its topic. */
+    private static final int OFFSET_CHARACTERS = 20;
+
     private record Part(PortableState<?> state, String group, byte[] bytes) {}
 
     /** See {@link DescribeBackupContent}. */
@@ -32,13 +35,17 @@ public record BackupContent(Point point, PortableStates states) {
         for (long characters = 0; next < parts.size() && characters < PAGE_CHARACTERS; next++) {
             Part part = parts.get(next);
             Object positions = part.state().read(part.group(), _ -> part.bytes());
-            List<String> topics = offsetsOf(positions).keySet().stream()
+            Map<TopicPartition, Long> offsets = offsetsOf(positions);
+            List<String> topics = offsets.keySet().stream()
                     .map(TopicPartition::topic)
                     .distinct()
                     .toList();
-            groups.add(new DescribeBackupContent.Group(part.group(), positions instanceof QueuePositions, topics));
+            groups.add(new DescribeBackupContent.Group(
+                    part.group(), positions instanceof QueuePositions, topics, offsets));
             characters += part.group().length()
-                    + topics.stream().mapToLong(String::length).sum();
+                    + offsets.keySet().stream()
+                            .mapToLong(each -> each.topic().length() + OFFSET_CHARACTERS)
+                            .sum();
         }
         int nextGroup = next == parts.size() ? 0 : next;
         if (fromGroup > 0) {

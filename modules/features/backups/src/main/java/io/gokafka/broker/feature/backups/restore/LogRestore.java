@@ -98,7 +98,7 @@ final class LogRestore {
         findDoubts(session);
         copyEntries(log.objects(), session);
         skipLost(log.end(), session);
-        session.skipTo(log.end());
+        session.skipTo(RestorePlan.nextOffset(cluster.image(), key, log));
         if (log.start() > 0) {
             session.startAt(log.start());
         }

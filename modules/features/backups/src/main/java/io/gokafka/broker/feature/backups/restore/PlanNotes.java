@@ -5,6 +5,7 @@ import io.gokafka.broker.feature.backups.create.BackupSchedule;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.backups.store.Uploaded;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.TwoReplicas;
 import io.gokafka.broker.topic.Tiering;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Notes how the topics of a restore differ from those of the backup. Pure. */
 record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) {
@@ -47,6 +49,12 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
 
     private void addTopic(Point.Topic topic, Notes notes) {
         String name = plan.nameOf(topic);
+        if (name.equals(topic.name()) && !knowsEnds(topic)) {
+            notes.add(
+                    "This cluster does not know where these topics ended, so new records may reuse offsets written after the backup."
+                            + " Restart their consumers and discard checkpoints newer than the backup",
+                    name);
+        }
         int factor = plan.factorOf(topic);
         if (factor != topic.replicationFactor()) {
             notes.add(
@@ -84,6 +92,17 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
                         name);
             }
         });
+    }
+
+    /** A topic that still exists reports its ends when it is replaced. Remembered ends below the backup's are those of another topic. */
+    private boolean knowsEnds(Point.Topic topic) {
+        return image.level().includes(FeatureLevel.REMOVALS)
+                && (image.topic(topic.id()).isPresent()
+                        || (image.deletedTopics().contains(topic.id())
+                                && IntStream.range(0, topic.logs().size())
+                                        .allMatch(partition -> image.usedOffsets()
+                                                        .end(topic.name(), partition)
+                                                >= topic.logs().get(partition).end())));
     }
 
     private Optional<String> twoReplicas() {

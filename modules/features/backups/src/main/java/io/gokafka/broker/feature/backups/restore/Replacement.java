@@ -98,7 +98,7 @@ final class Replacement {
         if (!askEnds(topics).equals(allEnds)) { // the store may have taken long
             throw saving(topics.getFirst());
         }
-        cluster.change(image -> RestoreDecisions.deleteReplaced(image, id, topics, notes.all()));
+        cluster.change(image -> RestoreDecisions.deleteReplaced(image, id, topics, allEnds, notes.all()));
         cluster.audit(
                 "restore of backup " + plan.request().backup(),
                 Right.cluster(Operation.ALTER),

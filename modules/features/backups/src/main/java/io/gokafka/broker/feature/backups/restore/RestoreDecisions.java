@@ -14,12 +14,15 @@ import io.gokafka.broker.feature.backups.metadata.SkippedOffsets;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.metadata.UsedOffsets;
 import io.gokafka.broker.metadata.decision.DeletionGuards;
 import io.gokafka.broker.text.Printable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -90,9 +93,13 @@ public final class RestoreDecisions {
         });
     }
 
-    /** Deletes frozen topics. Nothing when one of the topics has changed since its records were found saved. */
+    /** Deletes frozen topics, whose ends are given by topic ID. Nothing when one of the topics has changed since its records were found saved. */
     static List<ClusterRecord> deleteReplaced(
-            ClusterImage image, UUID id, List<ClusterImage.Topic> topics, List<String> notes) {
+            ClusterImage image,
+            UUID id,
+            List<ClusterImage.Topic> topics,
+            Map<UUID, List<Long>> ends,
+            List<String> notes) {
         boolean areSame = topics.stream()
                 .allMatch(topic -> image.topic(topic.id())
                         .filter(now -> now.partitionCount() == topic.partitionCount())
@@ -111,7 +118,10 @@ public final class RestoreDecisions {
                         Stream.concat(restore.notes().stream(), notes.stream()).toList(),
                         restore.replaced(),
                         restore.skipped())));
-        topics.forEach(topic -> changes.add(new ClusterRecord.TopicDeleted(topic.id())));
+        for (ClusterImage.Topic topic : topics) {
+            changes.addAll(UsedOffsets.onDeletion(image, topic, Objects.requireNonNull(ends.get(topic.id()))));
+            changes.add(new ClusterRecord.TopicDeleted(topic.id()));
+        }
         return changes;
     }
 

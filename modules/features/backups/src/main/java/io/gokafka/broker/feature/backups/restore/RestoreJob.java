@@ -197,7 +197,11 @@ public final class RestoreJob {
         try {
             return cluster.committed(cluster.kernel()
                             .metadata()
-                            .createCopyOnFewerBrokers(request, current.request().id(), topic.id()))
+                            .createCopyOnFewerBrokers(
+                                    request,
+                                    current.request().id(),
+                                    topic.id(),
+                                    topic.logs().stream().map(Point.Log::end).toList()))
                     .id();
         } catch (RequestException e) {
             if (e.code() != ErrorCode.TOPIC_EXISTS) {

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.backups.restore;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
@@ -194,6 +195,14 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
             followsRecent = isRecent;
         }
         return local.maxBytes() < 0 ? recent : Math.min(recent, local.maxBytes());
+    }
+
+    /** The offset at which a restored partition continues: after the backup's records, and after every offset known to have been used since. */
+    static long nextOffset(ClusterImage image, ClusterImage.PartitionKey restored, Point.Log log) {
+        return image.usedOffsets()
+                .afterRestored(restored.topic(), restored.partition())
+                .map(OffsetGap::to)
+                .orElse(log.end());
     }
 
     /** The brokers that can take replicas. */

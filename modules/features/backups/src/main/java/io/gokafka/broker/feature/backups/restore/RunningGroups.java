@@ -14,6 +14,7 @@ import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.transfer.ImportTerms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,8 +90,8 @@ final class RunningGroups {
         return groups.keySet();
     }
 
-    /** A running group without an offset of a topic in the backup has begun to read later, and so goes on after the restored records. */
-    GroupOffsets completed(String group, GroupOffsets stored, Notes notes) {
+    /** A running group without an offset of a topic in the backup has begun to read later, and so continues with the new records. */
+    GroupOffsets completed(String group, GroupOffsets stored, ImportTerms terms, Notes notes) {
         Set<String> read =
                 Optional.ofNullable(groups.get(group)).map(Running::topics).orElse(Set.of());
         Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>(stored.offsets());
@@ -100,7 +101,9 @@ final class RunningGroups {
             for (int number = 0; number < topic.logs().size(); number++) {
                 Point.Log log = topic.logs().get(number);
                 if (isNew || log.start() == log.end()) {
-                    offsets.putIfAbsent(new TopicPartition(topic.name(), number), CommittedOffset.of(log.end()));
+                    TopicPartition partition = new TopicPartition(topic.name(), number);
+                    offsets.putIfAbsent(
+                            partition, CommittedOffset.of(terms.end(partition).orElse(log.end())));
                 }
             }
             notes.add(

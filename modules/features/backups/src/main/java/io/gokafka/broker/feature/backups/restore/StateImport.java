@@ -8,6 +8,7 @@ import io.gokafka.broker.feature.backups.store.Parallel;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.RegistryContent;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.transfer.AclRules;
@@ -92,8 +93,13 @@ final class StateImport {
         Map<String, ImportTerms.Copy> copies = new TreeMap<>();
         for (Point.Topic topic : plan.topics()) {
             Map<Integer, Long> ends = new HashMap<>();
-            topic.logs().forEach(log -> ends.put(ends.size(), log.end()));
-            copies.put(plan.nameOf(topic), new ImportTerms.Copy(Objects.requireNonNull(ids.get(topic.id())), ends));
+            UUID id = Objects.requireNonNull(ids.get(topic.id()));
+            for (Point.Log log : topic.logs()) {
+                ends.put(
+                        ends.size(),
+                        RestorePlan.nextOffset(cluster.image(), new ClusterImage.PartitionKey(id, ends.size()), log));
+            }
+            copies.put(plan.nameOf(topic), new ImportTerms.Copy(id, ends));
         }
         return new ImportTerms(
                 importer,
@@ -282,7 +288,8 @@ final class StateImport {
     private <S> ImportReport importPart(PortableState<S> state, String group, ImportTerms terms)
             throws InterruptedException {
         Object stored = partsOf(state).containsKey(group) ? read(state, group) : new GroupOffsets(Map.of(), Set.of());
-        Object wanted = stored instanceof GroupOffsets offsets ? running.completed(group, offsets, notes) : stored;
+        Object wanted =
+                stored instanceof GroupOffsets offsets ? running.completed(group, offsets, terms, notes) : stored;
         ImportReport report = state.importFrom(group, state.type().cast(wanted), terms);
         for (Finding finding : report.findings()) {
             // Only the import itself knows that its topics are restored over running groups.

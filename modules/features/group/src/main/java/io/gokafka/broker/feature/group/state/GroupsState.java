@@ -46,7 +46,6 @@ public final class GroupsState implements BudgetedState {
     private final SortedMap<String, Group> groups = new TreeMap<>();
     private final Shared<TopicPartition> partitions = new Shared<>();
     private final Shared<Optional<TopicMark>> marks = new Shared<>();
-    private final Shared<Optional<RestoreMark>> restores = new Shared<>();
 
     /** Which groups have offsets that wait for the end of a transaction, by its producer. */
     private final Map<Long, SortedSet<String>> waiting = new HashMap<>();
@@ -234,8 +233,7 @@ public final class GroupsState implements BudgetedState {
     }
 
     private StoredOffset compact(StoredOffset stored) {
-        return new StoredOffset(
-                stored.offset(), marks.of(stored.topic()), stored.isCopied(), restores.of(stored.restore()));
+        return new StoredOffset(stored.offset(), marks.of(stored.topic()), stored.isCopied(), stored.isRestored());
     }
 
     private static void read(byte[] bytes, Consumer<GroupRecord> target) {

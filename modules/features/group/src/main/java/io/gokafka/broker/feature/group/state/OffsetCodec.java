@@ -6,8 +6,6 @@ import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.TopicMark;
 import io.gokafka.broker.state.FeatureLevel;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -19,7 +17,7 @@ import java.util.UUID;
  * version 2  also the term
  * version 3  also the topic's id (16 bytes behind their count), index of the metadata
  * version 4  as version 3, for a copied offset; from feature level 13 on
- * version 5  as version 3, then whether it is copied, and its readers behind their count (client ID hash, host hash),
+ * version 5  as version 3, then whether it is copied, and a count of pairs of integers that are no longer used,
  *            for a restored offset; from feature level 19 on
  * </pre>
  */
@@ -47,9 +45,7 @@ public final class OffsetCodec {
         }
         stored.topic().ifPresent(topic -> write(to, topic));
         if (version == RESTORED) {
-            List<RestoreMark.Reader> readers = stored.restore().orElseThrow().readers();
-            to.number(stored.isCopied() ? 1 : 0).number(readers.size());
-            readers.forEach(reader -> to.number(reader.clientId()).number(reader.host()));
+            to.number(stored.isCopied() ? 1 : 0).number(0);
         }
         return to;
     }
@@ -58,7 +54,7 @@ public final class OffsetCodec {
         if (stored.topic().isEmpty()) {
             return stored.offset().term() < 0 ? 1 : 2;
         }
-        if (stored.restore().isPresent()) {
+        if (stored.isRestored()) {
             return RESTORED;
         }
         return stored.isCopied() ? COPIED : WITH_TOPIC;
@@ -80,14 +76,14 @@ public final class OffsetCodec {
         CommittedOffset committed = new CommittedOffset(offset, metadata, commitTime, term);
         Optional<TopicMark> topic = version < WITH_TOPIC ? Optional.empty() : Optional.of(readMark(from));
         if (version < RESTORED) {
-            return new StoredOffset(committed, topic, version == COPIED, Optional.empty());
+            return new StoredOffset(committed, topic, version == COPIED, false);
         }
         boolean isCopied = from.number() != 0;
-        List<RestoreMark.Reader> readers = new ArrayList<>();
         for (int left = from.length(); left > 0; left--) {
-            readers.add(new RestoreMark.Reader(from.integer(), from.integer()));
+            var _ = from.integer();
+            var _ = from.integer();
         }
-        return new StoredOffset(committed, topic, isCopied, Optional.of(new RestoreMark(readers)));
+        return new StoredOffset(committed, topic, isCopied, true);
     }
 
     static void write(ByteWriter to, TopicMark topic) {

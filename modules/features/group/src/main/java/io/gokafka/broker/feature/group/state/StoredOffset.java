@@ -10,18 +10,12 @@ import java.util.Optional;
  * @param offset what was committed
  * @param topic the topic; empty when it was stored before topics were noted: it is of any topic of the name
  * @param isCopied whether an import has stored the offset. Such an offset has a topic
- * @param restore present if a restore has stored the offset, even if a tool has since moved it back. Such an offset has a topic
+ * @param isRestored whether a restore has stored the offset. Such an offset has a topic
  */
-public record StoredOffset(
-        CommittedOffset offset, Optional<TopicMark> topic, boolean isCopied, Optional<RestoreMark> restore) {
+public record StoredOffset(CommittedOffset offset, Optional<TopicMark> topic, boolean isCopied, boolean isRestored) {
 
     /** An offset that a client has committed. */
     public StoredOffset(CommittedOffset offset, Optional<TopicMark> topic) {
-        this(offset, topic, false, Optional.empty());
-    }
-
-    /** The same offset with another restore mark. */
-    public StoredOffset with(RestoreMark mark) {
-        return new StoredOffset(offset, topic, isCopied, Optional.of(mark));
+        this(offset, topic, false, false);
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Metadata;
@@ -15,6 +16,7 @@ import io.gokafka.broker.feature.management.stats.Denials;
 import io.gokafka.broker.feature.management.stats.PartitionStats;
 import io.gokafka.broker.feature.management.stats.StatsGaps;
 import io.gokafka.broker.http.HttpRequest;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.search.AnyCase;
 import java.time.Duration;
 import java.util.Comparator;
@@ -148,5 +150,13 @@ record Call(Backend backend, RequestContext client, HttpRequest request, String 
         } catch (CompletionException e) {
             throw e.getCause() instanceof RequestException refused ? refused : e;
         }
+    }
+
+    /** The offsets that restores have skipped in a partition. */
+    List<OffsetGap> offsetGaps(TopicPartition where) {
+        ClusterImage image = backend.image().get();
+        return image.topic(where.topic())
+                .map(topic -> image.usedOffsets().gaps(topic.id(), where.partition()))
+                .orElse(List.of());
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
@@ -126,7 +127,9 @@ final class Cursor {
         }
         long start = call.offset(where, Positions.START);
         long end = Math.max(start, call.offset(where, Positions.END));
-        long wanted = from.equals(NEWEST) ? Math.max(start, end - query.limit()) : Long.parseLong(from);
+        long wanted = from.equals(NEWEST)
+                ? Math.max(start, OffsetGap.stepBack(call.offsetGaps(where), end, query.limit()))
+                : Long.parseLong(from);
         if (offsets.size() == 1 && (wanted < start || wanted > end)) {
             throw new RequestException(
                     ErrorCode.OFFSET_OUT_OF_RANGE,

@@ -38,7 +38,7 @@ final class OffsetCalls {
             Optional<String> clientId,
             Optional<Long> next) {}
 
-    private record Change(String topic, int partition, Optional<Long> before, long offset, long next) {}
+    private record Change(String topic, int partition, Optional<Long> before, long offset, long next, long step) {}
 
     private record Preview(int members, List<Change> offsets) {}
 
@@ -72,7 +72,7 @@ final class OffsetCalls {
                     where.partition(),
                     shown,
                     end,
-                    next.flatMap(first -> end.map(last -> ConsumerLag.of(offset, first, last))),
+                    next.flatMap(first -> end.map(last -> ConsumerLag.of(offset, first, last, call.offsetGaps(where)))),
                     Optional.ofNullable(readers.get(where)),
                     next.or(() -> shown));
         });
@@ -129,7 +129,8 @@ final class OffsetCalls {
                                         move.partition().partition(),
                                         move.before(),
                                         move.after(),
-                                        move.next()))
+                                        move.next(),
+                                        move.step()))
                                 .toList());
     }
 

@@ -1,5 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.Record;
@@ -32,6 +33,7 @@ final class PartitionScan {
     private final ScanQuery query;
     private final RecordDecoder decoder;
     private final int partition;
+    private final List<OffsetGap> gaps;
     private final long nanos;
     private final long deadline;
     private final List<RecordView> found = new ArrayList<>();
@@ -49,6 +51,7 @@ final class PartitionScan {
         this.query = query;
         this.decoder = decoder;
         this.partition = partition;
+        this.gaps = call.offsetGaps(new TopicPartition(call.name(), partition));
         this.offset = offset;
         this.nanos = nanos;
         deadline = System.nanoTime() + nanos;
@@ -88,12 +91,12 @@ final class PartitionScan {
 
     /** The offsets from the partition's start to a cursor. */
     long before(long cursor) {
-        return Math.max(0, cursor - start);
+        return OffsetGap.countOutside(gaps, start, cursor);
     }
 
     /** The offsets from a cursor to the partition's end. */
     long after(long cursor) {
-        return Math.max(0, end - cursor);
+        return OffsetGap.countOutside(gaps, cursor, end);
     }
 
     /** Plain reading gets more time, so that its pages are full and in order. */
@@ -103,7 +106,7 @@ final class PartitionScan {
 
     /** False when the fetch has to be repeated at a later offset, or with more bytes. */
     private boolean fetch() {
-        long from = query.isBackward() ? Math.max(start, offset - span) : offset;
+        long from = query.isBackward() ? Math.max(start, OffsetGap.stepBack(gaps, offset, span)) : offset;
         Fetch.Partition wanted = new Fetch.Partition(call.name(), partition, from, bytes, Fetch.ANY_TERM);
         try (Fetch.Result result =
                 call.ask(new Fetch(List.of(wanted), 0, bytes, Duration.ZERO, false, query.isolation()))) {
@@ -130,7 +133,11 @@ final class PartitionScan {
         if (bytes < MAX_FETCH_BYTES) {
             bytes = Math.min(MAX_FETCH_BYTES, 4 * bytes);
         } else {
-            span = Math.max(1, Math.min((offset - from) / 2, offset - reached));
+            span = Math.max(
+                    1,
+                    Math.min(
+                            OffsetGap.countOutside(gaps, from, offset) / 2,
+                            OffsetGap.countOutside(gaps, reached, offset)));
         }
     }
 

@@ -1,7 +1,9 @@
 package io.gokafka.broker.feature.management.console;
 
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.Racks;
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CreatePartitions;
@@ -132,7 +134,7 @@ final class TopicCalls {
                         .orElse(0),
                 stats.sum(each -> each.state().leader().isEmpty() ? 1 : 0),
                 stats.sum(each -> each.isUnderReplicated() ? 1 : 0),
-                stats.sum(each -> Math.max(0, each.end() - each.start())),
+                stats.sum(each -> OffsetGap.countOutside(each.gaps(), each.start(), each.end())),
                 stats.sum(PartitionStats::bytes),
                 stats.rates(),
                 lags.getCount(),
@@ -154,7 +156,8 @@ final class TopicCalls {
                         clusterStats
                                 .partition(topic.name(), now.partition())
                                 .map(PartitionStats::logs)
-                                .orElse(List.of())))
+                                .orElse(List.of()),
+                        call.offsetGaps(new TopicPartition(topic.name(), now.partition()))))
                 .map(each -> PartitionView.of(each.confirmed(), racks, call.backend()));
     }
 

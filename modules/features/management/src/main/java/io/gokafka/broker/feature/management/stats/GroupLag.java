@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.management.stats;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.ConsumerLag;
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.GroupState;
@@ -62,8 +63,10 @@ public record GroupLag(
                                 partition.topic(), // one string for all groups
                                 where.partition(),
                                 offset,
-                                ConsumerLag.of(offset, partition.start(), partition.end()),
-                                offset < 0 ? 0 : Math.max(0, partition.start() - offset)))));
+                                ConsumerLag.of(offset, partition.start(), partition.end(), partition.gaps()),
+                                offset < 0
+                                        ? 0
+                                        : OffsetGap.countOutside(partition.gaps(), offset, partition.start())))));
         return List.copyOf(positions);
     }
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.management.stats;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.OffsetGap;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.Metadata;
 import java.util.List;
@@ -12,8 +13,9 @@ import java.util.function.ToLongFunction;
  *
  * @param state its leader and replicas
  * @param logs what the brokers that answered have told of their replicas
+ * @param gaps the offsets that restores have skipped
  */
-public record PartitionStats(String topic, Metadata.Partition state, List<Told> logs) {
+public record PartitionStats(String topic, Metadata.Partition state, List<Told> logs, List<OffsetGap> gaps) {
     /** One broker's replica. */
     public record Told(BrokerId broker, DescribeUsage.Log log) {}
 
@@ -34,7 +36,8 @@ public record PartitionStats(String topic, Metadata.Partition state, List<Told> 
                         topic,
                         new Metadata.Partition(
                                 state.partition(), Optional.empty(), state.term(), state.replicas(), state.available()),
-                        logs)
+                        logs,
+                        gaps)
                 : this;
     }
 

@@ -5,6 +5,7 @@ import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.api.request.ListReassignments;
 import io.gokafka.api.request.Metadata;
+import io.gokafka.broker.metadata.UsedOffsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param queues the share groups of the brokers that answered
  * @param stalled the brokers whose disks are stalled
  * @param health the broken links and the suspect brokers
+ * @param usedOffsets has the gaps that restores have left
  */
 record Readings(
         long time,
@@ -27,13 +29,14 @@ record Readings(
         Map<BrokerId, DescribeUsage.Result> usage,
         ShareGroupStats queues,
         Set<BrokerId> stalled,
-        ClusterHealth health) {
+        ClusterHealth health,
+        UsedOffsets usedOffsets) {
     /** Of a cluster without share groups. */
     Readings(
             long time,
             Metadata.Result cluster,
             List<ListReassignments.Reassignment> moves,
             Map<BrokerId, DescribeUsage.Result> usage) {
-        this(time, cluster, moves, usage, ShareGroupStats.NONE, Set.of(), ClusterHealth.WELL);
+        this(time, cluster, moves, usage, ShareGroupStats.NONE, Set.of(), ClusterHealth.WELL, UsedOffsets.NONE);
     }
 }

@@ -177,7 +177,8 @@ public final class StatsCollector {
                 usage,
                 queues.await(),
                 from.cluster().disks().with(BrokerReport.DiskState.STALLED),
-                from.cluster().health());
+                from.cluster().health(),
+                from.metadata().image().usedOffsets());
     }
 
     private Map<BrokerId, DescribeUsage.Result> askAll() throws InterruptedException {

@@ -78,7 +78,10 @@ final class Tally {
             List<PartitionStats> partitions = new ArrayList<>(topic.partitions().size());
             topic.partitions()
                     .forEach(each -> partitions.add(new PartitionStats(
-                            topic.name(), each, new ArrayList<>(each.replicas().size()))));
+                            topic.name(),
+                            each,
+                            new ArrayList<>(each.replicas().size()),
+                            now.usedOffsets().gaps(topic.id(), each.partition()))));
             topics.put(
                     topic.name(),
                     new TopicStats(
