@@ -25,7 +25,8 @@ public interface Storage extends AutoCloseable {
 
     /**
      * Opens a replica's store, creating an empty one if there is none. Recovers from a crash by truncating a partially written tail to the
-     * last complete batch with a valid checksum. After a clean close, at most the last segment is read.
+     * last complete batch with a valid checksum. Unless that tail provably was never fsynced, the replica's vote is first {@linkplain
+     * Vote#inDoubt marked as in doubt}. After a clean close, at most the last segment is read.
      *
      * @throws CorruptLogException if the existing data is corrupt before its tail, or part of it is missing; nothing is changed
      * @throws StorageException if it cannot be read; nothing is changed

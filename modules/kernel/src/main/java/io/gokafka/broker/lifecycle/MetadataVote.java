@@ -45,11 +45,12 @@ final class MetadataVote {
         if (acceptsLoss) {
             LOG.log(Level.WARNING, "metadata-accept-loss is set; remove it once there is a metadata leader again");
         }
-        if (!hasLostVote(replica)) {
+        if (!needsVote(replica, acceptsLoss)) {
             return;
         }
         if (isOnlyVoter || acceptsLoss) {
-            replica.restoreVote(replica.log().bounds().lastTerm() + UNKNOWN_TERMS);
+            replica.restoreVote(
+                    Math.max(replica.log().bounds().lastTerm(), replica.vote().term()) + UNKNOWN_TERMS);
             LOG.log(
                     Level.ERROR,
                     "The metadata log has lost its vote but is continuing with the entries it has, because {0}."
@@ -76,9 +77,11 @@ final class MetadataVote {
         }
     }
 
-    private static boolean hasLostVote(Replica replica) {
+    /** A replica in doubt recovers without help once all voters are up, so it needs a new vote only if one of them is lost. */
+    private static boolean needsVote(Replica replica, boolean acceptsLoss) {
         try {
-            return replica.log().bounds().lastTerm() > 0 && !replica.hasVoted();
+            Vote vote = replica.vote();
+            return vote.isInDoubt() ? acceptsLoss : replica.log().bounds().lastTerm() > 0 && vote.equals(Vote.NONE);
         } catch (StorageException e) {
             if (!Repairs.isDamage(e)) {
                 throw e;

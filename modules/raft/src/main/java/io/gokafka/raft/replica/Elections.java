@@ -181,6 +181,9 @@ final class Elections {
         }
         RaftMessage.VoteResponse response = answer(from, request.kind(), request.term());
         context.transport().send(from, response);
+        if (Doubt.isPoll(request)) {
+            return;
+        }
         if (request.kind() == Kind.PRE_VOTE && response.verdict() != Verdict.LED) {
             letGoFirst(from);
         }
@@ -210,14 +213,15 @@ final class Elections {
     /** Decides the response to a vote request. A granted vote is persisted before this returns; a pre-vote changes nothing. */
     RaftMessage.VoteResponse answer(BrokerId organizer, Kind kind, long term) {
         TermState termState = context.termState();
+        boolean isBarred = !termState.doubt().mayVoteFor(organizer);
         VoteRules.Voter self = new VoteRules.Voter(
                 termState.term(),
                 termState.votedFor(),
                 roles.liveLeader(),
-                termState.blank() || context.isLeftBehind(),
+                termState.blank() || context.isLeftBehind() || isBarred,
                 context.logState().end());
-        boolean lost =
-                kind == Kind.FIRST_VOTE && !context.options().spec().mayBeNew().getAsBoolean();
+        boolean lost = kind == Kind.FIRST_VOTE
+                && (isBarred || !context.options().spec().mayBeNew().getAsBoolean());
         Verdict verdict = lost ? Verdict.BLANK : VoteRules.answer(self, kind, term, organizer);
         if (verdict == Verdict.GRANTED && kind != Kind.PRE_VOTE) {
             context.syncNow(); // the reported log end must survive a crash

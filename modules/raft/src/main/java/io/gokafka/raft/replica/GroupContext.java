@@ -58,7 +58,7 @@ record GroupContext(
                 mailbox,
                 transport,
                 logState,
-                new TermState(store.votes()),
+                new TermState(options),
                 new Peers(options.self(), transport, logState),
                 proposals,
                 new LogSyncer(store.log(), options.durability(), mailbox, options.syncs(), onDurable),
@@ -163,11 +163,14 @@ record GroupContext(
     }
 
     /**
-     * Whether this replica may coordinate elections: it must be a voter, not left behind by an unclean election, and not blank unless the
-     * group may be new.
+     * Whether this replica may coordinate elections: it must be a voter, neither in doubt nor left behind by an unclean election, and not
+     * blank unless the group may be new.
      */
     boolean mayElect() {
-        return isVoter() && !isLeftBehind() && (options.spec().mayBeNew().getAsBoolean() || !termState.blank());
+        return isVoter()
+                && !termState.doubt().isOpen()
+                && !isLeftBehind()
+                && (options.spec().mayBeNew().getAsBoolean() || !termState.blank());
     }
 
     boolean isLeftBehind() {

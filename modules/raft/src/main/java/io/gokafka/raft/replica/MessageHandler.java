@@ -31,6 +31,7 @@ final class MessageHandler {
             case RaftMessage.VoteResponse m -> {
                 group.elections().onVoteResponse(from, m);
                 group.uncleanElection().onVoteResponse(from, m);
+                context.termState().doubt().onVoteResponse(from, m);
             }
             case RaftMessage.Elected m -> group.elections().onElected(from, m);
             case RaftMessage.LeaderQuery m -> asked(from, m);

@@ -21,6 +21,7 @@ final class RaftGroup implements RoleChanges {
     private final GroupContext context;
     private final Elections elections;
     private final PlannedChanges plannedChanges;
+    private final RecoveryHost recovery;
     private final UncleanElection uncleanElection;
 
     /** Non-null exactly while this replica leads. At most one of this and {@link #following} is set between transitions. */
@@ -44,7 +45,8 @@ final class RaftGroup implements RoleChanges {
         context.countElectionEvent();
         elections = new Elections(context, this);
         plannedChanges = new PlannedChanges(context, this);
-        uncleanElection = new UncleanElectionHost(context, this, elections).newElection();
+        recovery = new RecoveryHost(context, this, elections);
+        uncleanElection = recovery.newElection();
         role = currentRole();
         context.peers().votersMayHaveChanged(); // so far the view has only the initial voters
     }
@@ -103,6 +105,7 @@ final class RaftGroup implements RoleChanges {
         following = null;
         suspended = false;
         context.termState().follow(term, context.self());
+        context.termState().doubt().end();
         elections.cancel();
         context.peers().follow(context.self());
         context.proposals().beginTerm(term);
@@ -257,6 +260,10 @@ final class RaftGroup implements RoleChanges {
     void majorityLost() {
         elections.cancel();
         stepDown("a majority of the voters are unreachable");
+    }
+
+    void resolveDoubt() {
+        context.termState().doubt().start(recovery);
     }
 
     /** Reports the initial commit index, which nothing else would do in an idle group. */

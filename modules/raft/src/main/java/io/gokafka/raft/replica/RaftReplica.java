@@ -81,8 +81,12 @@ public final class RaftReplica implements ReplicaGroup {
         retention = new Retention(context);
         budget = new ByteBudget(options.settings().maxInFlight(), options.catchUp());
         published = current();
+        boolean isInDoubt = context.termState().doubt().isOpen(); // read before the group's thread takes over
         if (published.commit() > 0) {
             mailbox.post(group::opened);
+        }
+        if (isInDoubt) {
+            mailbox.post(group::resolveDoubt);
         }
     }
 

@@ -2,7 +2,6 @@ package io.gokafka.raft.replica;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.storage.Vote;
-import io.gokafka.api.storage.VoteStore;
 import java.util.Optional;
 
 /**
@@ -16,7 +15,8 @@ import java.util.Optional;
  * <p>Confined to the group's thread.
  */
 final class TermState {
-    private final VoteStore store;
+    private final StoredVote store;
+    private final Doubt doubt;
 
     /** Raft's currentTerm. Never decreases while the replica is open. */
     private long term;
@@ -33,8 +33,9 @@ final class TermState {
      */
     private boolean blank;
 
-    TermState(VoteStore store) {
-        this.store = store;
+    TermState(ReplicaOptions options) {
+        store = new StoredVote(options.store(), options.self());
+        doubt = new Doubt(options.self(), store, options.settings().voteTimeout());
         Vote vote = store.load();
         term = vote.term();
         votedFor = vote.votedFor();
@@ -54,8 +55,13 @@ final class TermState {
         return leader;
     }
 
+    /** Whether the replica counts towards no majority, because it is blank or must {@linkplain Doubt#isBlank act like that}. */
     boolean blank() {
-        return blank;
+        return blank || doubt.isBlank();
+    }
+
+    Doubt doubt() {
+        return doubt;
     }
 
     /** Votes for a coordinator, in the current term or a later term. */
@@ -102,6 +108,7 @@ final class TermState {
     /** Ends the blank state and persists the term and the vote. The replica counts towards majorities from now on. */
     void recovered() {
         set(term, votedFor, false);
+        doubt.end();
     }
 
     private void set(long newTerm, Optional<BrokerId> newVote, boolean newBlank) {

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,33 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UncleanElection {
     /** The replica of a consensus plugin that holds the election. All methods run on the group's thread. */
-    public interface Host {
-        /** The reachable brokers, which include this one only once the replica is connected. */
-        Collection<BrokerId> reachable();
-
+    public interface Host extends Poller {
         /** The replica's current term. */
         long term();
-
-        /** The voters according to the replica's log. */
-        List<BrokerId> voters();
-
-        /** Whether the replica leads, or reaches a leader. */
-        boolean hasLeader();
-
-        /** The replica's own answer to a pre-vote for a term. Changes nothing. */
-        RaftMessage.VoteResponse preVote(long term);
-
-        /** Sends a message, which may be lost. */
-        void send(BrokerId to, RaftMessage message);
-
-        /** Monotonic time in nanoseconds. */
-        long now();
-
-        /** Runs a task on the group's thread after a delay. */
-        void after(Duration delay, Runnable task);
-
-        /** Starts a normal election soon. */
-        void electSoon();
 
         /** Stores the replica's own vote in a term, and leads that term as the only voter. */
         void leadAlone(long term);

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 public enum ElectionObstacle {
     UNREACHABLE("unreachable"),
     SILENT("not responding for this group (still opening it, overloaded, or its replica has stopped)"),
-    BLANK("unable to vote until it catches up from a leader (new or lost disk)"),
+    BLANK(
+            "unable to vote until it catches up from a leader (new or lost disk, or writes discarded after a power loss)"),
     LED("following a leader that this broker cannot hear from");
 
     private final String text;

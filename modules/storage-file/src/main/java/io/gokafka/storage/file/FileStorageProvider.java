@@ -59,9 +59,11 @@ public final class FileStorageProvider implements StorageProvider {
             throw new StorageException("cannot clean up the storage directory " + context.directory(), e);
         }
         try {
-            boolean wasDamaged = JournalReplay.run(directories, shared, _ -> true);
+            JournalReplay.Result replay = JournalReplay.run(directories, shared, _ -> true);
+            DoubtfulTails.ofJournal(directories, replay.doubtfulTails());
             JournalFiles.delete(context.directory());
-            if (wasDamaged) { // or a power loss could restore the corrupt journal and cost the logs their new votes
+            if (replay.isCorrupt()) { // or a power loss could restore the corrupt journal and cost the logs their new
+                // votes
                 DiskFiles.syncDirectory(context.directory());
             }
         } catch (IOException | StorageException e) {
@@ -70,6 +72,7 @@ public final class FileStorageProvider implements StorageProvider {
                     "cannot replay the journal in " + context.directory() + " into the logs: " + FileErrors.explain(e),
                     e);
         }
+        DoubtfulTails.expireCopies(context.directory());
         return new FileStorage(directories, shared);
     }
 

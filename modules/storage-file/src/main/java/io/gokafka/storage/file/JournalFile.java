@@ -102,9 +102,13 @@ final class JournalFile {
         owed.putAll(logs); // before the write, so that the map never misses a log
         ByteBuffer pages = frame.seal(pass);
         DiskFiles.writeAll(open, pages, end);
-        growBeyond(open, end + pages.limit());
+        long next = end + pages.limit();
+        growBeyond(open, Math.min(capacity, next + JournalFrame.PAGE));
+        if (next < capacity) {
+            DiskFiles.writeAll(open, JournalFrame.endMark(pass), next);
+        }
         open.force(false);
-        end += pages.limit();
+        end = next;
     }
 
     private void growBeyond(FileChannel open, long position) throws IOException {

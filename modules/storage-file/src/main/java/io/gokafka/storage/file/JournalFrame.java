@@ -33,6 +33,7 @@ final class JournalFrame {
     static final int LARGEST = WriteBuffers.SIZE;
 
     private static final int MAGIC = 0x676b6a31; // "gkj1"
+    private static final int END_MAGIC = 0x676b6a30; // "gkj0"
     private static final int CHECKSUM = Integer.BYTES;
     private static final int LENGTH = 2 * Integer.BYTES;
     private static final int PASS = 3 * Integer.BYTES;
@@ -183,6 +184,13 @@ final class JournalFrame {
         buffer.putInt(0, MAGIC).putInt(LENGTH, length).putLong(PASS, pass);
         buffer.putInt(CHECKSUM, checksum(buffer, length));
         return buffer.put(ZEROS, 0, size() - length).flip();
+    }
+
+    /**
+     * The mark on the page after a pass's last frame. The next frame overwrites it, so finding it proves that no fsynced frame was there.
+     */
+    static ByteBuffer endMark(long pass) {
+        return ByteBuffer.allocate(HEADER).putInt(0, END_MAGIC).putLong(PASS, pass);
     }
 
     private static int checksum(ByteBuffer buffer, int length) {

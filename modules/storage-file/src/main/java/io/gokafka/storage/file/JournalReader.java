@@ -13,9 +13,9 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
- * Reads the files of a {@link Journal}, oldest first, taking the intact frames of each file's last pass. Anything after the last of those
- * frames was never fsynced, or belongs to an earlier pass. A gap before an intact frame means corruption, because each frame was fsynced
- * before the next one was written. Uses constant memory.
+ * Reads the files of a {@link Journal}, oldest first, taking the intact frames of each file's last pass. A gap before an intact frame means
+ * corruption, because each frame was fsynced before the next one was written. Anything but the end mark after the last of those frames may
+ * be either corruption or a torn write. Uses constant memory.
  *
  * <p>Not thread-safe. The journal may be written concurrently.
  */
@@ -25,6 +25,7 @@ final class JournalReader {
 
     private final ByteBuffer buffer = ByteBuffer.allocate(JournalFrame.LARGEST);
     private final List<Damage> damage = new ArrayList<>();
+    private final List<Damage> doubtfulTails = new ArrayList<>();
 
     /** The first position in the current file with a disk read error since the last intact frame; -1 if there is none. */
     private long unreadableAt = -1;
@@ -50,7 +51,12 @@ final class JournalReader {
             if (!DiskFiles.isAbsent(path)) {
                 try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
                     unreadableAt = -1;
-                    lastPass(channel).ifPresent(number -> passes.add(new Pass(path, number)));
+                    OptionalLong pass = lastPass(channel);
+                    if (pass.isPresent()) {
+                        passes.add(new Pass(path, pass.getAsLong()));
+                    } else if (channel.size() > 0) {
+                        doubtfulTails.add(new Damage(path, 0));
+                    }
                     if (unreadableAt == 0) {
                         note(path, 0);
                     }
@@ -62,6 +68,11 @@ final class JournalReader {
             read(pass, to);
         }
         return List.copyOf(damage);
+    }
+
+    /** Where {@link #read} found a file to end in what may be a corrupt frame. Meaningless if the journal was written concurrently. */
+    List<Damage> doubtfulTails() {
+        return List.copyOf(doubtfulTails);
     }
 
     /**
@@ -93,10 +104,12 @@ final class JournalReader {
         try (FileChannel channel = FileChannel.open(pass.path(), StandardOpenOption.READ)) {
             LongPredicate ofPass = number -> number == pass.number();
             long end = 0;
+            boolean isEmpty = true; // a pass begins with an empty frame, which its first frame overwrites
             unreadableAt = -1;
             for (long next = findFrame(channel, 0, ofPass); next >= 0; next = findFrame(channel, end, ofPass)) {
                 long expected = end;
                 end = next + JournalFrame.inPages(buffer.limit());
+                isEmpty = buffer.limit() == JournalFrame.HEADER;
                 JournalFrame.read(buffer, to);
                 if (next > expected && !wasWrittenMeanwhile(channel, expected, pass.number())) {
                     note(pass.path(), expected);
@@ -105,8 +118,15 @@ final class JournalReader {
             }
             if (unreadableAt == end) { // the unreadable bytes may hold an fsynced frame
                 note(pass.path(), end);
+            } else if (!isEmpty && !endsAt(channel, end, pass.number())) {
+                doubtfulTails.add(new Damage(pass.path(), end));
             }
         }
+    }
+
+    private boolean endsAt(FileChannel channel, long position, long pass) throws IOException {
+        return position >= channel.size()
+                || (fill(channel, position, JournalFrame.HEADER) && buffer.equals(JournalFrame.endMark(pass)));
     }
 
     private boolean wasWrittenMeanwhile(FileChannel channel, long position, long pass) throws IOException {

@@ -49,17 +49,24 @@ final class JournalReplay {
     }
 
     /**
+     * What a replay has found.
+     *
+     * @param doubtfulTails see {@link JournalReader#doubtfulTails}; empty if the journal is corrupt
+     */
+    record Result(boolean isCorrupt, List<JournalReader.Damage> doubtfulTails) {}
+
+    /**
      * Replays the journal. If it is corrupt, the logs {@linkplain LostVotes lose their votes}.
      *
      * @param wanted selects the logs to replay
-     * @return whether the journal is corrupt
      * @throws IOException if a segment cannot be written, in which case the journal must be left untouched
      */
-    static boolean run(LogDirectories directories, LogContext.Shared shared, Predicate<LogId> wanted)
+    static Result run(LogDirectories directories, LogContext.Shared shared, Predicate<LogId> wanted)
             throws IOException {
         JournalReplay replay = new JournalReplay(directories, shared);
         VoteReplay votes = new VoteReplay(directories, shared.bulk());
-        List<JournalReader.Damage> damage = new JournalReader().read(directories.root(), new JournalFrame.Pieces() {
+        JournalReader reader = new JournalReader();
+        List<JournalReader.Damage> damage = reader.read(directories.root(), new JournalFrame.Pieces() {
             @Override
             public void take(LogId log, long serial, long position, ByteBuffer bytes) throws IOException {
                 if (wanted.test(log)) {
@@ -80,7 +87,7 @@ final class JournalReplay {
         } else {
             LostVotes.delete(directories, wanted, damage.getFirst(), shared.bulk());
         }
-        return !damage.isEmpty();
+        return damage.isEmpty() ? new Result(false, reader.doubtfulTails()) : new Result(true, List.of());
     }
 
     private void gather(LogId log, long serial, long position, ByteBuffer bytes) throws IOException {

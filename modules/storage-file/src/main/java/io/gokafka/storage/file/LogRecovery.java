@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All segments but the last were fsynced before the manifest listed the last one, so a crash cannot have corrupted them. In the last
  * segment, a crash may have lost any of the unsynced bytes. That segment is truncated at the first batch that is not intact, unless the
- * {@link SyncedMark} or the manifest shows that the batch was fsynced. Bytes that neither of them covers are rewritten before anything
+ * {@link SyncedMark} or the manifest shows that the batch was fsynced. Neither can show that it was not, so a truncation
+ * {@linkplain DoubtfulTails puts the replica in doubt}. Bytes that neither of them covers are rewritten before anything
  * relies on them; see {@link TailRewrite}.
  */
 final class LogRecovery {
@@ -135,6 +136,11 @@ final class LogRecovery {
         SegmentScan.Found found = scan(active, Files.size(active.path()));
         checkEnd(found, synced);
         verifySealed();
+        if (found.damage().isPresent()) {
+            context.notes()
+                    .during(() -> DoubtfulTails.ofSegment(
+                            context, active.path(), found.end().position()));
+        }
         removeLeftovers();
         LogView view = recoveredView(found);
         noteSynced(synced, found.end().position());

@@ -7,6 +7,7 @@ import io.gokafka.api.storage.ForwardingPartitionLog;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.Vote;
@@ -54,6 +55,34 @@ final class Disk {
         Path before = place();
         crashes++;
         memory.copyAfterCrash(before, place(), log -> chance.between(log.durableIndex(), log.lastIndex() + 1));
+    }
+
+    /**
+     * Does what a storage engine does with an invalid tail after a crash: puts all logs in doubt.
+     *
+     * @param wasSynced whether the tail is corrupt rather than torn, so that it takes fsynced entries with it
+     */
+    void discardTail(boolean wasSynced) {
+        try (Storage storage =
+                memory.open(new StorageContext(place(), Settings.defaults(), java.time.Clock.systemUTC()))) {
+            for (LogId id : storage.list()) {
+                ReplicaStore store = storage.open(id, LogConfig.DEFAULT);
+                store.votes().store(store.votes().load().inDoubt());
+                if (wasSynced) {
+                    dropLastEntries(store);
+                }
+            }
+        }
+    }
+
+    /** Entries were written before the snapshot or the compaction that covers them, so those stay. */
+    private void dropLastEntries(ReplicaStore store) {
+        PartitionLog log = store.log();
+        long covered = Math.max(
+                Math.max(log.bounds().firstIndex(), log.compactedIndex()),
+                store.snapshots().load().map(Snapshot::index).orElse(0L));
+        long from = Math.max(covered + 1, log.bounds().lastIndex() + 1 - chance.below(8));
+        log.entryAtIndex(from).filter(entry -> entry.index() == from).ifPresent(_ -> log.truncateSuffix(from));
     }
 
     /** A snapshot of what is durable now. */

@@ -6,6 +6,11 @@ enum Fault {
     CRASH,
     /** All brokers lose power. */
     CRASH_ALL,
+    /**
+     * One broker is away while the others lose power. Their tails are torn, and on one of them fsynced entries are corrupt. A broker with an
+     * intact copy may be the last to return.
+     */
+    CORRUPTION,
     /** SIGTERM, and a new start. */
     RESTART,
     /** SIGSTOP, and later SIGCONT. */

@@ -23,7 +23,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  *       followers; threads that wait up to 0.4 s for a processor
  *   <li>network: brokers cut off and broken links, in both directions or one; lost and slow messages; requests that
  *       arrive after their client has given up
- *   <li>disks: slow, full; lost logs; a lost disk, after which the broker returns under its name, with or without a
+ *   <li>disks: slow, full; torn and corrupt tails; lost logs; a lost disk, after which the broker returns under its name, with or without a
  *       removal
  *   <li>time: one or two brokers away for up to two hours; wall clocks that jump by five minutes; two idle weeks
  *   <li>changes: brokers join and leave; partitions are reassigned, also those of the internal topics
@@ -115,6 +115,7 @@ final class Faults {
         switch (fault) {
             case CRASH -> during(crash(List.of(machine)));
             case CRASH_ALL -> during(crash(cluster.machines()));
+            case CORRUPTION -> changeMembers(() -> corrupt(machine));
             case RESTART -> restart(machine);
             case PAUSE -> during(pause(List.of(machine)));
             case PAUSE_FOLLOWERS -> during(pause(followersOf(machine)));
@@ -327,6 +328,22 @@ final class Faults {
             machine.duty(Machine.Duty.LEAVING);
             operator.removeBroker(machine);
         }
+    }
+
+    private void corrupt(Machine machine) throws InterruptedException {
+        List<Machine> members = cluster.machines(Machine.Duty.MEMBER);
+        boolean losesData = mayLoseData();
+        Machine away = cluster.any(members);
+        Machine slow = cluster.any(members);
+        away.crash();
+        during(() -> members.forEach(Machine::crash));
+        for (Machine member : members) {
+            if (member.equals(machine) || chance.below(2) == 0) {
+                member.disk().discardTail(losesData && member.equals(machine));
+            }
+        }
+        members.stream().filter(member -> !member.equals(slow)).forEach(Machine::start);
+        during(slow::start);
     }
 
     private void loseLogs(Machine machine) throws InterruptedException {

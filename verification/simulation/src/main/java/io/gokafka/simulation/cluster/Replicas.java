@@ -89,7 +89,8 @@ final class Replicas {
     }
 
     private static boolean hasVoted(SimulatedConsensus.@Nullable ReplicaStatus replica) {
-        return replica != null && !replica.store().votes().load().equals(Vote.NONE);
+        Vote vote = replica == null ? Vote.NONE : replica.store().votes().load();
+        return !vote.equals(Vote.NONE) && !vote.isInDoubt();
     }
 
     /** A group whose voters do not all have the leader's log, or that has too few voters. */

@@ -11,6 +11,9 @@ public sealed interface Observation {
     /** A broker lost its disk. */
     record Wiped(BrokerId broker) implements Observation {}
 
+    /** A storage engine has discarded the tail of a broker's disk, and left this vote. */
+    record Recovered(BrokerId broker, Vote vote) implements Observation {}
+
     /** A replica has stored a vote. */
     record Voted(BrokerId broker, Vote vote) implements Observation {}
 

@@ -13,6 +13,8 @@ final class TermAndVoteNeverGoBack implements Invariant {
     public void check(Observation seen, History before) {
         if (seen instanceof Observation.Wiped(BrokerId broker)) {
             last.remove(broker);
+        } else if (seen instanceof Observation.Recovered(BrokerId broker, Vote vote)) {
+            last.put(broker, vote);
         } else if (seen instanceof Observation.Voted(BrokerId broker, Vote vote)) {
             Vote known = last.put(broker, vote);
             if (known != null && !mayFollow(known, vote)) {
@@ -22,7 +24,9 @@ final class TermAndVoteNeverGoBack implements Invariant {
     }
 
     private static boolean mayFollow(Vote known, Vote vote) {
+        // While a replica is in doubt, the mark hides whom it votes for.
         return vote.term() > known.term()
+                || (vote.term() == known.term() && known.isInDoubt())
                 || (vote.term() == known.term()
                         && (known.votedFor().isEmpty() || known.votedFor().equals(vote.votedFor())));
     }

@@ -163,6 +163,10 @@ public final class Life implements Consensus, Timers {
                 .group();
     }
 
+    boolean hasOnDisk(long index, long term) {
+        return index <= storage.log().bounds().durableIndex() && storage.log().termAt(index) == term;
+    }
+
     long lastAfterCrash() {
         return storage.log().lastAfterCrash();
     }

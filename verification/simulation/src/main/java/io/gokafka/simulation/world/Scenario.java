@@ -44,12 +44,22 @@ public record Scenario(
             EnumSet.of(Trouble.CRASH, Trouble.SLOW_DISK, Trouble.CUT_ONE_WAY),
             EnumSet.of(Trouble.CRASH_AT_WRITE, Trouble.DELETE, Trouble.PAUSE));
 
-    /** As chance has it. */
-    static Scenario any(Scheduler scheduler) {
+    private static final Set<Trouble> BY_SEED = EnumSet.of(Trouble.POWER_CUT, Trouble.CORRUPTION);
+
+    /** A random scenario. Of every seven seeds, one has power cuts and two have corruption. */
+    static Scenario any(long seed, Scheduler scheduler) {
         Set<Trouble> troubles =
                 scheduler.below(4) == 0 ? EnumSet.copyOf(THEMES.get(scheduler.below(THEMES.size()))) : some(scheduler);
-        if (troubles.contains(Trouble.WIPE)) {
-            // Whether a majority keeps its disk is told by who votes: that must not change meanwhile.
+        switch (Math.floorMod(seed, 7)) {
+            case 1 -> troubles.add(Trouble.POWER_CUT);
+            case 2, 3 -> {
+                troubles.add(Trouble.CORRUPTION);
+                troubles.remove(Trouble.WIPE_MANY); // it could take the last intact copy
+            }
+            default -> {}
+        }
+        if (troubles.contains(Trouble.WIPE) || troubles.contains(Trouble.CORRUPTION)) {
+            // These troubles rely on knowing which brokers vote.
             troubles.remove(Trouble.VOTERS);
         }
         int voters = VOTERS[scheduler.below(VOTERS.length)];
@@ -67,7 +77,7 @@ public record Scenario(
     private static Set<Trouble> some(Scheduler scheduler) {
         Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
         int density = 150 + scheduler.below(500);
-        for (Trouble trouble : Trouble.values()) {
+        for (Trouble trouble : EnumSet.complementOf(EnumSet.copyOf(BY_SEED))) {
             if (scheduler.perMille(density)) {
                 troubles.add(trouble);
             }

@@ -1,10 +1,17 @@
 package io.gokafka.simulation.world;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.storage.LogConfig;
+import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
+import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.simulation.invariant.Observation;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A broker: its disk, and its process when it runs. */
@@ -48,6 +55,36 @@ public final class SimulatedBroker {
     /** Whether its disk has no vote: it is new, or was wiped and has not caught up since. */
     boolean isBlank() {
         return voteOnDisk.equals(Vote.NONE);
+    }
+
+    /** Whether it may have lost votes or entries: it is blank or in doubt. */
+    boolean mayHaveForgotten() {
+        return isBlank() || voteOnDisk.isInDoubt();
+    }
+
+    /** Whether an entry would survive a crash now. */
+    boolean hasOnDisk(long index, long term) {
+        Life running = life;
+        if (running != null) {
+            return running.hasOnDisk(index, term);
+        }
+        return onDisk(store -> store.log().termAt(index) == term);
+    }
+
+    /** Uses the store of a broker that is down. */
+    boolean onDisk(Predicate<ReplicaStore> use) {
+        StorageContext context = new StorageContext(disk(), Settings.defaults(), Clock.systemUTC());
+        try (Storage storage = world.disks().open(context)) {
+            return !storage.list().isEmpty()
+                    && use.test(storage.open(storage.list().iterator().next(), LogConfig.DEFAULT));
+        }
+    }
+
+    /** Stores what recovery has left of the vote. */
+    void replaceVote(ReplicaStore store, Vote vote) {
+        store.votes().store(vote);
+        voteOnDisk = vote;
+        world.observe(new Observation.Recovered(id, vote));
     }
 
     /** Whether its copy of the metadata says that the group has begun; that is on its disk, too. */

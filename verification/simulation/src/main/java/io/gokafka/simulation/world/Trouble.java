@@ -14,6 +14,10 @@ public enum Trouble {
     WIPE,
     /** Disks are wiped, however many, once the cluster knows that the group has begun: it may stand still, but never begin anew. */
     WIPE_MANY,
+    /** Any number of brokers lose power at once, and come back in doubt about their torn tails. */
+    POWER_CUT,
+    /** The same, and fsynced bytes are corrupt on some of them. A broker with an intact copy may be the last to return. */
+    CORRUPTION,
     /** Disks are slow. */
     SLOW_DISK,
     /** Disks fail. */

@@ -63,6 +63,7 @@ public final class Turmoil {
             case PAUSE -> pause(broker);
             case WIPE -> wipe(broker);
             case WIPE_MANY -> wipeMany(broker);
+            case POWER_CUT, CORRUPTION -> cutPower(broker, trouble == Trouble.CORRUPTION);
             case SLOW_DISK -> slowDisk(broker);
             case BAD_DISK -> broker.life().ifPresent(l -> l.process().breakDisk());
             case CUT, CUT_ONE_WAY -> cut(broker, trouble == Trouble.CUT_ONE_WAY);
@@ -92,8 +93,10 @@ public final class Turmoil {
 
     /** A majority of the voters keeps its disks: those that are blank may have lost theirs. */
     private void wipe(SimulatedBroker broker) {
-        long blank = world.brokers().stream().filter(SimulatedBroker::isBlank).count();
-        if (!broker.isBlank() && blank + 1 <= (world.scenario().voters() - 1) / 2) {
+        long blank = world.brokers().stream()
+                .filter(SimulatedBroker::mayHaveForgotten)
+                .count();
+        if (!broker.mayHaveForgotten() && blank + 1 <= (world.scenario().voters() - 1) / 2) {
             broker.wipe();
         }
     }
@@ -101,6 +104,21 @@ public final class Turmoil {
     private void wipeMany(SimulatedBroker broker) {
         if (world.catalog().hasBegun()) {
             broker.wipe();
+        }
+    }
+
+    private void cutPower(SimulatedBroker first, boolean corrupts) {
+        int perMille = scheduler.below(3) * 500;
+        List<SimulatedBroker> hit = world.brokers().stream()
+                .filter(broker -> broker.life().isPresent() && (broker.equals(first) || scheduler.perMille(perMille)))
+                .toList();
+        hit.forEach(SimulatedBroker::crash);
+        for (SimulatedBroker broker : hit) {
+            switch (scheduler.below(corrupts ? 4 : 2)) {
+                case 0 -> {}
+                case 1 -> new TailDamage(world, broker).tear();
+                default -> new TailDamage(world, broker).corrupt();
+            }
         }
     }
 

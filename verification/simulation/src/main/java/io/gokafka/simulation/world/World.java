@@ -36,7 +36,7 @@ public final class World {
         scheduler = new Scheduler(seed);
         catalog = new Catalog(scheduler);
         coordinator = new Coordinator(scheduler);
-        scenario = Scenario.any(scheduler);
+        scenario = Scenario.any(seed, scheduler);
         network = new Network(scheduler, scenario.brokers() + clients);
         for (int i = 0; i < scenario.brokers(); i++) {
             brokers.add(new SimulatedBroker(this, i));

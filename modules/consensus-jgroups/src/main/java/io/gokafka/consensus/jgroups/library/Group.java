@@ -9,6 +9,7 @@ import io.gokafka.api.consensus.Role;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.VotersEntry;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.raft.replica.Doubt;
 import io.gokafka.raft.replica.Mailbox;
 import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.rules.Quorum;
@@ -173,6 +174,7 @@ final class Group {
         }
         leadingTerm = term;
         election.led();
+        log.doubt().end();
         List<BrokerId> voters = plans.votersOf(term);
         RecordBatch first = VotersEntry.toBatch(
                 voters, !voters.equals(log.voters()), options.timers().wallMillis());
@@ -310,19 +312,31 @@ final class Group {
     }
 
     Note.Standing standing(boolean wantsAnswer) {
+        Doubt doubt = log.doubt();
+        List<BrokerId> coordinators = doubt.isOpen()
+                ? network.reachable().stream()
+                        .filter(doubt::mayVoteFor)
+                        .sorted()
+                        .toList()
+                : List.of();
         return new Note.Standing(
                 raft.currentTerm(),
                 wantsAnswer,
                 election.isOrganizing() ? Optional.of(self()) : leader(),
                 log.voters().contains(self()) && reachesMajority,
-                log.isBlank() || search.abstains() || recovery.isLeftBehind(),
+                log.isBlank()
+                        || search.abstains()
+                        || recovery.isLeftBehind()
+                        || (doubt.isOpen() && coordinators.isEmpty()),
                 mayBegin(),
-                log.bounds().lastTerm());
+                log.bounds().lastTerm(),
+                coordinators);
     }
 
     /** Whether this replica may help to elect the group's first leader. */
     boolean mayBegin() {
         return log.isEmpty()
+                && !log.doubt().isOpen()
                 && !recovery.isLeftBehind()
                 && (!log.isBlank() || spec().mayBeNew().getAsBoolean());
     }

@@ -214,6 +214,11 @@ final class GuardedElection extends ELECTION {
         if (lastTerm < store.bounds().lastTerm()) {
             return false;
         }
+        if (!RaftIds.brokerOf(request.getSrc())
+                .filter(store.doubt()::mayVoteFor)
+                .isPresent()) {
+            return false;
+        }
         // Guard: a replica that has lost its disk has forgotten its votes and acknowledgements.
         return !store.isBlank() || (first && group.mayBegin());
     }

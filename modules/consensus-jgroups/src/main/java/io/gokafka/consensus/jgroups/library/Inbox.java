@@ -90,8 +90,10 @@ final class Inbox {
         switch (message) {
             case RaftMessage.VoteRequest request ->
                 group.outbox().send(from, new Note.Common(group.recovery().preVote(request.term())));
-            case RaftMessage.VoteResponse response ->
+            case RaftMessage.VoteResponse response -> {
                 group.recovery().election().onVoteResponse(from, response);
+                log.doubt().onVoteResponse(from, response);
+            }
             case RaftMessage.Throttled(long term, int bytes, boolean forced) -> {
                 long debt = throttle.received(bytes, forced);
                 group.outbox().send(from, new Note.Common(new RaftMessage.ThrottleDebt(term, debt)));

@@ -96,7 +96,10 @@ final class LeaderSearch {
             if (!standing.blank() && standing.lastTerm() <= own.lastTerm()) {
                 willVote.add(voter);
             }
-            if (!standing.blank() && standing.voter() && standing.lastTerm() > latestTerm) {
+            if (!standing.blank()
+                    && standing.voter()
+                    && standing.lastTerm() > latestTerm
+                    && isAccepted(voter, standings)) {
                 organizer = voter;
                 latestTerm = standing.lastTerm();
             }
@@ -113,6 +116,16 @@ final class LeaderSearch {
         return isNew && answered.getFirst().equals(self)
                 ? Optional.of(new GuardedElection.Round(Set.copyOf(answered), voters, true))
                 : Optional.empty();
+    }
+
+    /** A replica in doubt accepts only coordinators with the best log, and so does not accept itself. */
+    private static boolean isAccepted(BrokerId coordinator, Map<BrokerId, Note.Standing> standings) {
+        for (Note.Standing standing : standings.values()) {
+            if (!standing.blank() && !standing.accepts(coordinator)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Orders the voters for tie-breaks, with those that cannot reach a majority last. */

@@ -61,7 +61,7 @@ public final class LibraryReplica implements ReplicaGroup {
         this.onEnd = onEnd;
         mailbox = new Mailbox(options.executor(), this::settle, this::failed);
         inFlight = new ByteBudget(options.settings().maxInFlight(), options.catchUp());
-        log = new StoreLog(options.spec(), options.store(), options.durability(), mailbox, options.syncs());
+        log = new StoreLog(options, mailbox);
         group = new Group(options, log, network, mailbox);
         inbox = new Inbox(group, log);
     }
@@ -69,6 +69,9 @@ public final class LibraryReplica implements ReplicaGroup {
     /** Starts the replica, which first reports its recovered state to the listener. */
     public void start() {
         options.electionRate().count(options.timers().nanos());
+        if (log.doubt().isOpen()) {
+            mailbox.post(() -> log.doubt().start(group.recovery()));
+        }
         mailbox.wake();
     }
 

@@ -32,6 +32,7 @@ sealed interface Note {
      * @param blank whether the replica will not vote: it has no stored vote, has just resigned, or has missed an unclean election
      * @param mayBegin whether the replica's log is empty and it may take part in the group's first election
      * @param lastTerm the term of its last entry
+     * @param coordinators the only coordinators that a replica in doubt votes for; empty for any other replica
      */
     record Standing(
             long term,
@@ -40,8 +41,13 @@ sealed interface Note {
             boolean voter,
             boolean blank,
             boolean mayBegin,
-            long lastTerm)
-            implements Note {}
+            long lastTerm,
+            List<BrokerId> coordinators)
+            implements Note {
+        boolean accepts(BrokerId coordinator) {
+            return coordinators.isEmpty() || coordinators.contains(coordinator);
+        }
+    }
 
     /** Announces that the sender's replica is closing. */
     record Leaving() implements Note {}
@@ -72,7 +78,7 @@ sealed interface Note {
     /** A former leader asks its successor to finish a change of voters. */
     record ChangeVoters(long term, List<BrokerId> voters) implements Note {}
 
-    /** A message of the code that both consensus plugins share: unclean elections and throttles. */
+    /** A message of the code that both consensus plugins share: unclean elections, doubt and throttles. */
     record Common(RaftMessage message) implements Note {}
 
     /** Puts this note on a message. */
@@ -109,6 +115,9 @@ sealed interface Note {
                 out.writeBoolean(standing.blank());
                 out.writeBoolean(standing.mayBegin());
                 out.writeLong(standing.lastTerm());
+                if (!standing.coordinators().isEmpty()) {
+                    writeBrokers(out, standing.coordinators());
+                }
             }
             case Leaving _ -> write(out, 1);
             case Candidacy(long lastTerm, boolean first) -> {
@@ -142,7 +151,8 @@ sealed interface Note {
                         in.readBoolean(),
                         in.readBoolean(),
                         in.readBoolean(),
-                        in.readLong());
+                        in.readLong(),
+                        in.available() > 0 ? readBrokers(in) : List.of());
             case 1 -> new Leaving();
             case 2 -> new Candidacy(in.readLong(), in.readBoolean());
             case 3 -> new Uncounted();

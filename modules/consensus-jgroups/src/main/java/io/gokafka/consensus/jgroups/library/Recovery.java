@@ -2,6 +2,7 @@ package io.gokafka.consensus.jgroups.library;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.raft.message.RaftMessage;
+import io.gokafka.raft.replica.Doubt;
 import io.gokafka.raft.replica.UncleanElection;
 import io.gokafka.raft.rules.LogEnd;
 import io.gokafka.raft.rules.VoteRules;
@@ -10,11 +11,12 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * This plugin's side of an {@link UncleanElection}. The library cannot elect without a majority, so the term and leader are set directly.
+ * This plugin's side of an {@link UncleanElection} and of a {@link Doubt}. The library cannot elect without a majority, so the term and
+ * leader are set directly.
  *
  * <p><b>Threading.</b> For the group's thread.
  */
-final class Recovery implements UncleanElection.Host {
+final class Recovery implements UncleanElection.Host, Doubt.Host {
     private final Group group;
     private final StoreLog log;
     private final UncleanElection election;
@@ -72,7 +74,9 @@ final class Recovery implements UncleanElection.Host {
         if (hasLeader()) {
             return VoteRules.Verdict.LED;
         }
-        return log.isBlank() || isLeftBehind() ? VoteRules.Verdict.BLANK : VoteRules.Verdict.GRANTED;
+        return log.isBlank() || log.doubt().isOpen() || isLeftBehind()
+                ? VoteRules.Verdict.BLANK
+                : VoteRules.Verdict.GRANTED;
     }
 
     @Override
@@ -93,6 +97,16 @@ final class Recovery implements UncleanElection.Host {
     @Override
     public void electSoon() {
         group.search().askSoon();
+    }
+
+    @Override
+    public void enterTerm(long term) {
+        group.enterTerm(term);
+    }
+
+    @Override
+    public void sync() {
+        log.flush();
     }
 
     @Override

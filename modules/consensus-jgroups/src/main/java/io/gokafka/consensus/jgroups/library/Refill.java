@@ -54,6 +54,7 @@ final class Refill {
                 raft.votedFor(raft.leader()); // the lost disk may have voted in this term
             }
             log.endBlank();
+            log.doubt().end();
             group.outbox().send(leader.get(), group.standing(true));
         } else if (!hasGoal() && askedInTerm != raft.currentTerm()) {
             askedInTerm = raft.currentTerm();

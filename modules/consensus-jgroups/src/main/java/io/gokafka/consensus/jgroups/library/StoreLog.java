@@ -3,7 +3,6 @@ package io.gokafka.consensus.jgroups.library;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.consensus.Durability;
-import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.record.VotersEntry;
 import io.gokafka.api.storage.CorruptLogException;
@@ -15,11 +14,13 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.support.SnapshotCheck;
 import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.raft.replica.Doubt;
 import io.gokafka.raft.replica.LogSyncer;
 import io.gokafka.raft.replica.LogVoters;
 import io.gokafka.raft.replica.Mailbox;
-import io.gokafka.raft.replica.PendingSync;
+import io.gokafka.raft.replica.ReplicaOptions;
 import io.gokafka.raft.replica.Snapshots;
+import io.gokafka.raft.replica.StoredVote;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.jgroups.Address;
 import org.jgroups.protocols.raft.Log;
@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
 final class StoreLog implements Log {
     private record End(long index, long nextOffset) {}
 
-    private final ReplicaStore store;
+    private final StoredVote votes;
+    private final Doubt doubt;
     private final PartitionLog log;
     private final LogVoters logVoters;
     private final Snapshots snapshots;
@@ -84,15 +85,11 @@ final class StoreLog implements Log {
     private @Nullable RuntimeException fault;
 
     /** @throws CorruptLogException if no snapshot covers the prefix that was dropped from the log */
-    StoreLog(
-            GroupSpec spec,
-            ReplicaStore store,
-            Durability durability,
-            Mailbox mailbox,
-            Consumer<PendingSync> syncRunner) {
-        this.store = store;
+    StoreLog(ReplicaOptions options, Mailbox mailbox) {
+        ReplicaStore store = options.store();
+        Durability durability = options.durability();
         log = store.log();
-        logVoters = new LogVoters(spec, log, store.snapshots());
+        logVoters = new LogVoters(options.spec(), log, store.snapshots());
         snapshots = new Snapshots(store.snapshots());
         syncs = durability == Durability.SYNC;
         bounds = log.bounds();
@@ -105,8 +102,10 @@ final class StoreLog implements Log {
                 .orElse(bounds.firstIndex() - 1);
         voters = logVoters.latest();
         durable = bounds.durableIndex();
-        syncer = new LogSyncer(log, durability, mailbox, syncRunner, index -> durable = Math.max(durable, index));
-        vote = store.votes().load();
+        syncer = new LogSyncer(log, durability, mailbox, options.syncs(), index -> durable = Math.max(durable, index));
+        votes = new StoredVote(store, options.self());
+        doubt = new Doubt(options.self(), votes, options.settings().voteTimeout());
+        vote = votes.load();
         storedVote = vote;
         blank = vote.equals(Vote.NONE);
     }
@@ -124,9 +123,16 @@ final class StoreLog implements Log {
         return snapshots;
     }
 
-    /** Whether the store has no vote: the replica is new, or it has lost its disk. A blank replica stores neither term nor vote. */
+    /**
+     * Whether the replica counts towards no majority. Either it must {@linkplain Doubt#isBlank act as blank}, or the store has no vote because
+     * the replica is new or has lost its disk, in which case it stores neither term nor vote.
+     */
     boolean isBlank() {
-        return blank;
+        return blank || doubt.isBlank();
+    }
+
+    Doubt doubt() {
+        return doubt;
     }
 
     /** From the next {@link #flush} on, the replica stores its term and vote. */
@@ -239,7 +245,7 @@ final class StoreLog implements Log {
             throw fault;
         }
         if (!blank && !vote.equals(storedVote)) {
-            store.votes().store(vote);
+            votes.store(vote);
             storedVote = vote;
         }
     }

@@ -273,7 +273,7 @@ class AdapterTest {
     @Test
     void onlyVoterTellsALearnerNoCommitBeforeTheSync() {
         try (GuardedLibrary alone = new GuardedLibrary(new Vote(1, Optional.empty()), VOTERS.subList(0, 1))) {
-            alone.receive(new Note.Standing(2, true, Optional.empty(), false, true, false, 0).on(sentBy(B)));
+            alone.receive(new Note.Standing(2, true, Optional.empty(), false, true, false, 0, List.of()).on(sentBy(B)));
             alone.receive(ack(B, 2, 1));
             List<Long> toldBeyondDurable = new CopyOnWriteArrayList<>();
             alone.onSend = _ -> toldBeyondDurable.add(

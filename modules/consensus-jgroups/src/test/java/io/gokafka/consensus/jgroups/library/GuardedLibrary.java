@@ -165,7 +165,7 @@ final class GuardedLibrary extends Subject implements Network, Timers {
         settle();
         for (Address other : reachable.values()) {
             if (!other.equals(A)) {
-                post(new Note.Standing(1, false, Optional.empty(), true, false, false, 0).on(sentBy(other)));
+                post(new Note.Standing(1, false, Optional.empty(), true, false, false, 0, List.of()).on(sentBy(other)));
             }
         }
         settle();

@@ -63,7 +63,15 @@ public final class LibraryProbe {
     /** Changes an answer to that of a replica which reaches no majority at the moment, and so leaves the election to the receiver. */
     public static void declineToOrganize(Message answer) {
         Note.Standing old = (Note.Standing) Note.of(answer).orElseThrow();
-        new Note.Standing(old.term(), false, old.leader(), false, old.blank(), old.mayBegin(), old.lastTerm())
+        new Note.Standing(
+                        old.term(),
+                        false,
+                        old.leader(),
+                        false,
+                        old.blank(),
+                        old.mayBegin(),
+                        old.lastTerm(),
+                        old.coordinators())
                 .on(answer);
     }
 

@@ -179,13 +179,13 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         return store.snapshots().load();
     }
 
-    /** Whether this replica counts towards majorities. An empty replica of an existing group stores no vote until it has caught up. */
-    public boolean hasVoted() {
-        return !store.votes().load().equals(Vote.NONE);
+    /** The stored vote. An empty replica of an existing group stores none until it has caught up. */
+    public Vote vote() {
+        return store.votes().load();
     }
 
     /**
-     * Makes an empty replica count towards majorities again without catching up from a leader, which may lose acknowledged entries. Call
+     * Makes a replica that is blank or in doubt count towards majorities again without catching up from a leader, which may lose acknowledged entries. Call
      * this before {@link #open}.
      *
      * @param term a term higher than any in which the replica may have voted

@@ -6,8 +6,6 @@ import java.nio.ByteBuffer;
 
 /** A file of the shared log that is open for appending, and its {@link FrameList}. Allows one writer and one fsync at a time. */
 final class AppendedFile implements Closeable {
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
-
     private final int number;
     private final WrittenFile frames;
     private final WrittenFile list;
@@ -43,12 +41,12 @@ final class AppendedFile implements Closeable {
     }
 
     /**
-     * Pads the file with zeros after the last frame, unless some padding remains. An fsync that does not extend the file need not write its
+     * Pads the file after the last frame, unless some padding remains. An fsync that does not extend the file need not write its
      * metadata, and takes half as long.
      */
-    void writeAhead(long end, long maxLength) throws IOException {
+    void writeAhead(long end, long maxLength, Padding padding) throws IOException {
         if (end >= length && end < maxLength) {
-            write(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), maxLength - end)), end);
+            write(padding.at(end, maxLength - end), end);
         }
     }
 

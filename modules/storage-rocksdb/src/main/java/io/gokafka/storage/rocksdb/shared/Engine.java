@@ -110,7 +110,7 @@ final class Engine implements AutoCloseable {
                 new FileRewriter(places, logs, writer, salt, options.settings().rewriteRate(), options.watch());
         this.reclaimer = new Reclaimer(shared, rewriter, options);
         index.relieveBy(new DeadFileSweep(places, shared, logs, writer, salt)::step);
-        this.schedule = new ReclaimSchedule(reclaimer, places, writer, checkpoints, health);
+        this.schedule = new ReclaimSchedule(reclaimer, places, writer, checkpoints, health, options);
     }
 
     /**
@@ -164,11 +164,14 @@ final class Engine implements AutoCloseable {
                 .read((_, how) -> LOG.log(Level.WARNING, "A copy of the checkpoint is damaged: {0}", how))
                 .orElse(null);
         Checkpoint checkpoint = stored == null ? directory.create() : stored;
+        TailDoubt doubt = new TailDoubt(directory);
         Replay.Result replay;
         do {
             replay = Replay.run(folder, checkpoint);
             Disk.createDirectory(folder.path());
+            doubt.examine(replay);
         } while (!TailRepair.run(folder, replay));
+        replay = doubt.applyTo(replay);
         Disk.createDirectory(directory.index());
 
         AppendedFile first = AppendedFile.create(folder, replay.nextFile());
@@ -195,6 +198,7 @@ final class Engine implements AutoCloseable {
     private void start(Replay.Result replay) throws IOException {
         LogFolder folder = options.directory().folder();
         options.directory().checkpoints().write(logs.checkpoint(salt, replay.nextFile(), places.files()));
+        new TailDoubt(options.directory()).checkpointed();
         Checkpoints.index(places, replay.from().file(), replay.nextFile());
         for (int file : folder.frameLists()) {
             if (file != replay.nextFile()) {

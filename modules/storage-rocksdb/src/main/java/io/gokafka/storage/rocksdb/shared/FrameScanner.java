@@ -80,6 +80,25 @@ final class FrameScanner implements AutoCloseable {
                 && Place.file(skipToNextHeader().to()) != file;
     }
 
+    /**
+     * Whether the next frame was provably never completely written: it extends past the end of the file, or part of it is still {@link
+     * Padding}. Corruption causes neither.
+     */
+    boolean isUnfinished() throws IOException {
+        long end = position + headerAt(position).map(FrameHeader::frameSize).orElse((long) FrameHeader.SIZE);
+        if (end > length) {
+            return true;
+        }
+        long padding = Padding.word(salt);
+        for (long at = Math.ceilDiv(position, Long.BYTES) * Long.BYTES; at + Long.BYTES <= end; at += Long.BYTES) {
+            int within = load(at, Long.BYTES);
+            if (window.getLong(within) == padding) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether a page at or after {@code from} was unreadable. Such pages are treated as zeros. */
     boolean metUnreadable(long from) {
         return lastUnreadable >= Place.position(from);

@@ -1,8 +1,12 @@
 package io.gokafka.storage.rocksdb.shared;
 
+import io.gokafka.api.storage.support.DiscardedBytes;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -25,10 +29,18 @@ final class ReclaimSchedule implements AutoCloseable {
     private final Places places;
     private final Supplier<Progress> progress;
     private final Health health;
+    private final Engine.Options options;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("storage-reclaim").unstarted(this::run);
 
-    ReclaimSchedule(Reclaimer reclaimer, Places places, LogWriter writer, Checkpoints checkpoints, Health health) {
+    ReclaimSchedule(
+            Reclaimer reclaimer,
+            Places places,
+            LogWriter writer,
+            Checkpoints checkpoints,
+            Health health,
+            Engine.Options options) {
+        this.options = options;
         this.reclaimer = reclaimer;
         this.places = places;
         this.progress = () -> new Progress(writer.releases(), checkpoints.doneBelow(), reclaimer.isSpaceAwaited());
@@ -74,6 +86,9 @@ final class ReclaimSchedule implements AutoCloseable {
         try {
             places.files().deleteRetired();
             reclaimer.rollInPause();
+            if (isDue) {
+                deleteDiscardedBytes();
+            }
             boolean more = isDue;
             while (more) {
                 more = reclaimer.pass();
@@ -89,6 +104,13 @@ final class ReclaimSchedule implements AutoCloseable {
             }
             return false;
         }
+    }
+
+    private void deleteDiscardedBytes() throws IOException {
+        Duration retention = Collections.min(
+                List.of(DiscardedBytes.RETENTION, options.erasure().latestStart()));
+        new DiscardedBytes(options.directory().path())
+                .deleteBefore(Instant.now().minus(retention));
     }
 
     /** Abandons a running rewrite. */

@@ -13,7 +13,8 @@ import java.util.OptionalLong;
  * Recovers the state of all logs from the checkpoint and the frames that follow it, without modifying the disk.
  *
  * <p>Invalid bytes are <em>damage</em> (corruption) if the shared log was fsynced past them: the logs that wrote them are marked as
- * damaged, and replay continues. Otherwise they are a torn write, and the shared log ends there.
+ * damaged, and replay continues. Otherwise the shared log ends there, and {@link TailDoubt} decides whether they are
+ * certain to be a torn write.
  *
  * <p>Single use, and not thread-safe.
  */

@@ -25,7 +25,7 @@ final class SharedLog implements AutoCloseable {
     /** Bounds the memory for the index of a file with tiny batches, and for its {@link FrameList}. */
     static final int MAX_ROWS_OF_FILE = 200_000;
 
-    /** Padding the file with zeros doubles the bytes written, which pays off only while the average fsync is at most this large. */
+    /** Padding the file doubles the bytes written, which pays off only while the average fsync is at most this large. */
     private static final int SMALL_SYNC_BYTES = 8 << 10;
 
     private static final int SYNCS_OF_THE_AVERAGE = 8;
@@ -50,6 +50,7 @@ final class SharedLog implements AutoCloseable {
     private final Options options;
     private final Health health;
     private final RollListener listener;
+    private final Padding padding;
 
     /** The append lock. Guards the fields from here through {@link #written}. */
     private final ReentrantLock appending = new ReentrantLock();
@@ -93,6 +94,7 @@ final class SharedLog implements AutoCloseable {
         this.options = options;
         this.health = health;
         this.listener = listener;
+        this.padding = new Padding(options.salt());
         this.end = Place.startOf(first.number());
         this.written = end;
         this.synced = end;
@@ -220,7 +222,7 @@ final class SharedLog implements AutoCloseable {
         writeBuffer();
         averageSyncBytes += (Math.min(end - synced, BUFFER_BYTES) - averageSyncBytes) / SYNCS_OF_THE_AVERAGE;
         if (averageSyncBytes <= SMALL_SYNC_BYTES) {
-            active.writeAhead(Place.position(end), options.fileBytes());
+            active.writeAhead(Place.position(end), options.fileBytes(), padding);
         }
         Round round = new Round(List.copyOf(sealed), active, end, unsynced);
         sealed.clear();

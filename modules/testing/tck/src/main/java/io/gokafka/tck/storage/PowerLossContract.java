@@ -1,5 +1,7 @@
 package io.gokafka.tck.storage;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.StorageProvider;
 import java.io.IOException;
@@ -81,6 +83,26 @@ public abstract class PowerLossContract {
             }
             deleteTree(root);
         }
+    }
+
+    /**
+     * After a power loss, corrupted bytes from the last fsync look like a torn write. A replica that drops them must report the corruption or
+     * be {@linkplain io.gokafka.api.storage.Vote#inDoubt in doubt}, because otherwise it could outvote an intact one.
+     */
+    @Test
+    public void corruptionOfSyncedBytesIsNeverSilent() throws IOException {
+        int noticed = 0;
+        for (int seed = FIRST; seed < FIRST + LIVES; seed++) {
+            Path root = Files.createDirectory(folder.resolve("seed" + seed));
+            try {
+                CorruptionRun run = new CorruptionRun(provider(), settings(), this::processHasEnded, root, seed);
+                noticed += run.run() == CorruptionRun.Outcome.INTACT ? 0 : 1;
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError("seed " + seed + ", " + e.getMessage(), e);
+            }
+            deleteTree(root);
+        }
+        assertTrue(noticed >= LIVES / 4, "only " + noticed + " corruptions hit data that matters");
     }
 
     /** Short lives, each of which is ended at every single step: before and after each write, sync and change of names. */

@@ -152,7 +152,7 @@ final class PowerLossRun {
     }
 
     /** A storage with a thread of its own may hand on what ended that one. */
-    private static boolean wasKilled(Throwable failure) {
+    static boolean wasKilled(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof Killer.Killed) {
                 return true;

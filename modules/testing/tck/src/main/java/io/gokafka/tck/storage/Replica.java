@@ -187,7 +187,7 @@ public record Replica(
                 return Optional.of("its entry " + found.indexOf(place) + " is another one");
             }
         }
-        if (!found.vote().equals(vote)) {
+        if (!found.vote().equals(vote) && !found.vote().equals(vote.inDoubt())) {
             return Optional.of("its vote is " + found.vote() + " instead of " + vote);
         }
         if (found.compacted() != compacted) {

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/** The built-in engine's side of an {@link UncleanElection}. Confined to the group's thread. */
-record UncleanElectionHost(GroupContext context, RoleChanges roles, Elections elections)
-        implements UncleanElection.Host {
+/** The built-in engine's side of an {@link UncleanElection} and of a {@link Doubt}. Confined to the group's thread. */
+record RecoveryHost(GroupContext context, RoleChanges roles, Elections elections)
+        implements UncleanElection.Host, Doubt.Host {
     UncleanElection newElection() {
         return new UncleanElection(
                 context.self(), context.options().spec(), context.settings().voteTimeout(), this);
@@ -58,6 +58,17 @@ record UncleanElectionHost(GroupContext context, RoleChanges roles, Elections el
     @Override
     public void electSoon() {
         elections.retryLater();
+    }
+
+    @Override
+    public void enterTerm(long term) {
+        context.termState().enter(term);
+        roles.stepDown("the replica has compared its log with those of all voters");
+    }
+
+    @Override
+    public void sync() {
+        context.syncNow();
     }
 
     @Override
