@@ -129,8 +129,8 @@ checks:
 updateStrategy: {}
 
 networkPolicy:
-  # Restricts the Raft port to the broker pods, and allows all other ports. Policies add up, so Helm skips this one in a namespace
-  # that has policies of its own. Tools that only render the chart cannot see those, so set it to false there.
+  # Restricts the Raft port to the broker pods, and allows all other ports. Policies add up, so Helm skips this one if another
+  # policy may select the brokers. Tools that only render the chart cannot see other policies, so set it to false there if you have one.
   protectRaft: true
   # Restricts the other ports too. Both lists take peers, as in the "from" field of a NetworkPolicy.
   enabled: false

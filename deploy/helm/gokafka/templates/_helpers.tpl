@@ -14,6 +14,24 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- end -}}
 
+{{/*
+Takes the context and a NetworkPolicy, and is non-empty if the policy is not the chart's and may restrict traffic to the brokers.
+Controllers and webhooks add labels to pods, so a missing label rules a policy out only if it is one that names an application.
+*/}}
+{{- define "gokafka.isForeignPolicy" -}}
+{{- $root := first . }}
+{{- $policy := last . }}
+{{- $labels := merge (include "gokafka.selector" $root | fromYaml) ($root.Values.podLabels | default dict) }}
+{{- $isOwn := and (eq $policy.metadata.name (include "gokafka.name" $root)) (eq (dig "metadata" "labels" "app.kubernetes.io/name" "" $policy) "gokafka") }}
+{{- $applies := has "Ingress" (dig "spec" "policyTypes" (list "Ingress") $policy) }}
+{{- range $key, $value := dig "spec" "podSelector" "matchLabels" dict $policy }}
+{{- if or (hasKey $labels $key) (has $key (list "app" "k8s-app" "app.kubernetes.io/component")) }}
+{{- $applies = and $applies (eq (get $labels $key | toString) $value) }}
+{{- end }}
+{{- end }}
+{{- if and $applies (not $isOwn) }}true{{ end }}
+{{- end -}}
+
 {{/* The DNS name of the Service. Each pod's name is a subdomain of it. */}}
 {{- define "gokafka.domain" -}}
 {{ include "gokafka.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}

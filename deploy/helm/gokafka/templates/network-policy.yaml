@@ -1,9 +1,9 @@
 {{- $policy := .Values.networkPolicy | default dict }}
 {{- $protectsRaft := ne (toString $policy.protectRaft) "false" }}
 {{- if and $protectsRaft (not $policy.enabled) }}
-{{- /* Policies add up, so allowing the other ports would undo the restrictions of the namespace's own policies. */}}
+{{- /* Policies add up, so allowing the other ports would undo the restrictions of another policy for the brokers. */}}
 {{- range (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace "").items }}
-{{- if ne (dig "metadata" "labels" "app.kubernetes.io/name" "" .) "gokafka" }}{{ $protectsRaft = false }}{{ end }}
+{{- if include "gokafka.isForeignPolicy" (list $ .) }}{{ $protectsRaft = false }}{{ end }}
 {{- end }}
 {{- end }}
 {{- if or $policy.enabled $protectsRaft }}

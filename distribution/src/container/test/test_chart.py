@@ -3,6 +3,7 @@
 import json
 import shutil
 import signal
+import tempfile
 import unittest
 
 from machine import GATEWAY, PROJECT, Container, MachineTest, image, run, until
@@ -35,6 +36,26 @@ class Rendering(unittest.TestCase):
         opened = {port for each in others["ports"] for port in range(each["port"], each.get("endPort", each["port"]) + 1)}
         self.assertEqual({19092}, set(range(1, 65536)) - opened)
         self.assertEqual([], Release(None, "--set=networkPolicy.protectRaft=false").all("NetworkPolicy"))
+
+    def test_only_a_policy_that_may_select_the_brokers_replaces_the_default_one(self):
+        def policy(labels, kind="Ingress", name="other"):
+            metadata = {"name": name, "labels": {"app.kubernetes.io/name": "gokafka"}}
+            return {"metadata": metadata, "spec": {"podSelector": {"matchLabels": labels} if labels else {}, "policyTypes": [kind]}}
+
+        brokers = {"app.kubernetes.io/name": "gokafka"}
+        replacing = [policy({}), policy(brokers), policy({"team": "shop"}), policy({"apps.kubernetes.io/pod-index": "0"})]
+        unrelated = [policy({}, "Egress"), policy(brokers, name="gokafka"), policy({"team": "bank"}), policy({"app": "redis"})]
+        unrelated.append(policy({**brokers, "app.kubernetes.io/instance": "second"}))
+        with tempfile.TemporaryDirectory() as folder:
+            # `helm template` looks nothing up, so a template in a copy of the chart passes the policies in.
+            chart = shutil.copytree(PROJECT / "deploy/helm/gokafka", f"{folder}/gokafka")
+            with open(f"{chart}/templates/probe.yaml", "w") as probe:
+                for index, each in enumerate(replacing + unrelated):
+                    probe.write('p%d: {{ include "gokafka.isForeignPolicy" (list . (fromJson `%s`)) | quote }}\n' % (index, json.dumps(each)))
+            flags = "--kube-version=1.35.0", "--set=podLabels.team=shop", "--show-only=templates/probe.yaml"
+            lines = run("helm", "template", "gokafka", chart, *flags).splitlines()
+        results = [line.endswith('"true"') for line in lines if line.startswith("p")]
+        self.assertEqual([True] * len(replacing) + [False] * len(unrelated), results)
 
     def test_the_jobs_use_only_an_account_that_exists_before_the_chart(self):
         for create, account in ("false", "own"), ("true", None):
