@@ -128,6 +128,36 @@ class LoginIT {
     }
 
     @Test
+    void recreatingAUserDoesNotReviveItsCertificate() throws Exception {
+        String user = cluster.user();
+        try (GokafkaClient admin = cluster.brokers.connect();
+                GokafkaClient old = withNewCertificate(user)) {
+            assertEquals(3, old.brokers().list().size());
+            admin.access().deleteUser(user);
+            assertDeleted(old);
+
+            admin.access().createUser(user, "another");
+            try (GokafkaClient renewed = withNewCertificate(user)) {
+                assertEquals(3, renewed.brokers().list().size());
+            }
+            assertDeleted(old);
+        }
+    }
+
+    private GokafkaClient withNewCertificate(String user) throws Exception {
+        cluster.launch("secure", "certificate", user);
+        return GokafkaClient.connect(ClientConfig.of(cluster.brokers.bootstrap())
+                .withSecurityOf(cluster.folder.resolve("clients/" + user + ".properties")));
+    }
+
+    private static void assertDeleted(GokafkaClient client) {
+        RequestException rejection =
+                assertThrows(RequestException.class, () -> client.brokers().list());
+        assertEquals(ErrorCode.UNAUTHENTICATED, rejection.code());
+        assertTrue(rejection.toString().contains("was deleted"), rejection::toString);
+    }
+
+    @Test
     void connectionEndsWithItsTokenUnlessTheSameUserLogsInAgain() throws Exception {
         try (RawConnection expiring = cluster.raw();
                 RawConnection renewed = cluster.raw()) {

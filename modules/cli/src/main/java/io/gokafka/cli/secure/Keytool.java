@@ -2,6 +2,7 @@ package io.gokafka.cli.secure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gokafka.broker.codec.IssueTime;
 import io.gokafka.cli.error.CliException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +42,9 @@ final class Keytool {
             throws IOException, InterruptedException {
         List<String> extensions = new ArrayList<>(List.of(
                 "ku:critical=digitalSignature", hosts.isEmpty() ? "eku=clientAuth" : "eku=serverAuth,clientAuth"));
-        if (!hosts.isEmpty()) {
+        if (hosts.isEmpty()) {
+            extensions.add(IssueTime.EXTENSION + "=" + IssueTime.encode(Instant.now()));
+        } else {
             extensions.add(hosts.stream()
                     .map(host -> (HostNames.isAddress(host) ? "ip:" : "dns:") + host)
                     .collect(Collectors.joining(",", "san=", "")));

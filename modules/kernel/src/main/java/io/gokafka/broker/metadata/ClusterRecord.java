@@ -217,6 +217,13 @@ public sealed interface ClusterRecord {
         }
     }
 
+    /**
+     * Invalidates the certificates and tokens issued to a user up to a time, even after the user is recreated.
+     *
+     * @param timeMillis epoch milliseconds on the metadata leader's clock; ignored if a later time is already stored
+     */
+    record UserDeleted(String name, long timeMillis) implements ClusterRecord {}
+
     /** Replaces an entity's quotas. An empty map removes them. */
     record QuotasChanged(QuotaEntity entity, Map<QuotaType, Double> quotas) implements ClusterRecord {}
 

@@ -193,6 +193,7 @@ public final class ClusterRecordCodec {
             case ClusterRecord.OfFeature _ -> throw new IllegalArgumentException("a feature writes its own records");
             case ClusterRecord.AclsChanged r -> SecurityCodec.write(r, out);
             case ClusterRecord.UserChanged r -> SecurityCodec.write(r, out);
+            case ClusterRecord.UserDeleted r -> SecurityCodec.write(r, out);
             case ClusterRecord.QuotasChanged r -> SecurityCodec.write(r, out);
         };
     }
@@ -233,6 +234,7 @@ public final class ClusterRecordCodec {
             case ACLS_CHANGED -> SecurityCodec.readAcls(in);
             case USER_CHANGED -> SecurityCodec.readUser(in, false);
             case USER_CHANGED_V2 -> SecurityCodec.readUser(in, true);
+            case USER_DELETED -> SecurityCodec.readDeletion(in);
             case QUOTAS_CHANGED -> SecurityCodec.readQuotas(in, false);
             case QUOTAS_CHANGED_V2 -> SecurityCodec.readQuotas(in, true);
         };

@@ -232,6 +232,7 @@ public final class ClusterState implements ReplicatedState {
             case ClusterRecord.BrokerConfigured r -> brokerConfigs = brokerConfigs.with(r.broker(), r.configs());
             case AclsChanged r -> security.apply(r);
             case UserChanged r -> security.apply(r);
+            case ClusterRecord.UserDeleted r -> security.apply(r);
             case QuotasChanged r -> security.apply(r);
         }
     }

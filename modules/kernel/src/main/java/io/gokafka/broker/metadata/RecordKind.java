@@ -38,6 +38,7 @@ public enum RecordKind {
     RETENTION_PAUSED(40, 1, FeatureLevel.BACKUPS),
     ENDS_KEPT(50, 1, FeatureLevel.REMOVALS),
     TOPIC_RESTORED(51, 1, FeatureLevel.REMOVALS),
+    USER_DELETED(52, 1, FeatureLevel.REMOVALS),
     USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
     QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
 

@@ -11,6 +11,7 @@ import io.gokafka.broker.codec.StoredInput;
 import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
 import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
+import io.gokafka.broker.metadata.ClusterRecord.UserDeleted;
 import io.gokafka.broker.state.FeatureLevel;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -97,6 +98,16 @@ final class SecurityCodec {
     private static PasswordChange readPasswordChange(DataInputStream in) throws IOException {
         return new PasswordChange(
                 in.readLong(), in.readLong(), readOptional(in).map(ScramMechanism::valueOf), in.readBoolean());
+    }
+
+    static RecordKind write(UserDeleted deletion, DataOutputStream out) throws IOException {
+        out.writeUTF(deletion.name());
+        out.writeLong(deletion.timeMillis());
+        return RecordKind.USER_DELETED;
+    }
+
+    static UserDeleted readDeletion(DataInputStream in) throws IOException {
+        return new UserDeleted(in.readUTF(), in.readLong());
     }
 
     static RecordKind write(QuotasChanged change, DataOutputStream out) throws IOException {

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param revoked the most recent allow ACLs that were removed and not added again, oldest first
  * @param users credentials by user; an empty list is the tombstone of a deleted user
  * @param passwordChanges how each user's credentials were set; has no entry for a user stored by an earlier version
+ * @param deletions when each user was last deleted, in epoch milliseconds; recorded from {@link FeatureLevel#REMOVALS} on
  * @param quotas limits by entity; an entity without limits has no entry
  */
 public record SecurityImage(
@@ -24,9 +25,11 @@ public record SecurityImage(
         List<Acl> revoked,
         Map<String, List<ScramCredential>> users,
         Map<String, PasswordChange> passwordChanges,
+        Map<String, Long> deletions,
         Map<QuotaEntity, Map<QuotaType, Double>> quotas) {
     /** No users, ACLs or quotas. */
-    public static final SecurityImage EMPTY = new SecurityImage(List.of(), List.of(), Map.of(), Map.of(), Map.of());
+    public static final SecurityImage EMPTY =
+            new SecurityImage(List.of(), List.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     /**
      * A user's password. Falls back to {@code initial}, the credentials from the initial users file, if the metadata has no entry for the
@@ -34,6 +37,15 @@ public record SecurityImage(
      */
     public Password password(String user, List<ScramCredential> initial) {
         return new Password(users.getOrDefault(user, initial), Optional.ofNullable(passwordChanges.get(user)));
+    }
+
+    /**
+     * Whether a user was deleted and has not been recreated. A user from the initial users file also has a tombstone if only its password
+     * was removed, so it counts as deleted only once a deletion is recorded.
+     */
+    public boolean isDeleted(String user, List<ScramCredential> initial) {
+        List<ScramCredential> stored = users.get(user);
+        return stored != null && stored.isEmpty() && (initial.isEmpty() || deletions.containsKey(user));
     }
 
     /** The lowest feature level at which all brokers can read these quotas. */

@@ -7,6 +7,7 @@ import io.gokafka.api.security.ScramCredential;
 import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
 import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
+import io.gokafka.broker.metadata.ClusterRecord.UserDeleted;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -34,6 +35,9 @@ public final class SecurityState {
     /** The {@link PasswordChange} of each user whose latest record had one. */
     private final Map<String, PasswordChange> passwordChanges = new HashMap<>();
 
+    /** When each user was last deleted, in epoch milliseconds. An entry outlives the user's recreation. */
+    private final Map<String, Long> deletions = new HashMap<>();
+
     /** Limits by entity. An entity without limits has no entry. */
     private final Map<QuotaEntity, Map<QuotaType, Double>> quotas = new HashMap<>();
 
@@ -60,6 +64,11 @@ public final class SecurityState {
         }
     }
 
+    public void apply(UserDeleted deletion) {
+        published = null;
+        deletions.merge(deletion.name(), deletion.timeMillis(), Math::max);
+    }
+
     void apply(QuotasChanged change) {
         published = null;
         if (change.quotas().isEmpty()) {
@@ -75,6 +84,7 @@ public final class SecurityState {
         revoked.clear();
         users.clear();
         passwordChanges.clear();
+        deletions.clear();
         quotas.clear();
     }
 
@@ -85,6 +95,7 @@ public final class SecurityState {
                     List.copyOf(revoked),
                     Collections.unmodifiableMap(new HashMap<>(users)),
                     Collections.unmodifiableMap(new HashMap<>(passwordChanges)),
+                    Collections.unmodifiableMap(new HashMap<>(deletions)),
                     Collections.unmodifiableMap(new HashMap<>(quotas)));
         }
         return published;
@@ -98,6 +109,7 @@ public final class SecurityState {
         }
         users.forEach((name, credentials) -> records.add(new UserChanged(
                 name, credentials, credentials.isEmpty(), Optional.ofNullable(passwordChanges.get(name)))));
+        deletions.forEach((name, time) -> records.add(new UserDeleted(name, time)));
         quotas.forEach((entity, limits) -> records.add(new QuotasChanged(entity, limits)));
         return records;
     }

@@ -8,6 +8,7 @@ import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.broker.metadata.decision.SecurityDecisions;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +17,18 @@ import java.util.stream.Stream;
 /** Metadata in which tests change the user {@code ann}. Each record passes the codec. */
 public final class Accounts {
     private final ClusterState state;
+    private final List<ScramCredential> initial;
     private long millis = 1_000_000;
     private int salts;
 
     /** Of a cluster with this level. */
     public Accounts(FeatureLevel level) {
+        this(level, List.of());
+    }
+
+    /** Of a cluster whose initial users file has these credentials for the user. */
+    public Accounts(FeatureLevel level, List<ScramCredential> initial) {
+        this.initial = initial;
         state = Records.state(new ClusterRecord.LevelRaised(level));
     }
 
@@ -31,7 +39,17 @@ public final class Accounts {
 
     /** The user's password. */
     public Password password() {
-        return image().security().password("ann", List.of());
+        return image().security().password("ann", initial);
+    }
+
+    /** The leader's clock. */
+    public Instant now() {
+        return Instant.ofEpochMilli(millis);
+    }
+
+    /** Raises the feature level. */
+    public void raise(FeatureLevel level) {
+        Records.replay(state, List.of(ClusterRecordCodec.encode(new ClusterRecord.LevelRaised(level))));
     }
 
     /** Moves the leader's clock. */
@@ -72,7 +90,7 @@ public final class Accounts {
     }
 
     private void alter(AlterUser request) {
-        Records.replay(state, SecurityDecisions.alter(state, request, List.of(), millis));
+        Records.replay(state, SecurityDecisions.alter(state, request, initial, millis));
     }
 
     private ScramCredential credential(String password, ScramMechanism mechanism) {

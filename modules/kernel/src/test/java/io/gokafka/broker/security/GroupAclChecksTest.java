@@ -35,6 +35,7 @@ class GroupAclChecksTest {
     private static String warnings(GroupAclChecks checks, String principal) {
         Acl acl = Acl.allow("*", Operation.READ, ResourceType.TOPIC, "t").withPrincipal(principal);
         return String.join(
-                " ", checks.warnings(new SecurityImage(List.of(acl), List.of(), Map.of(), Map.of(), Map.of())));
+                " ",
+                checks.warnings(new SecurityImage(List.of(acl), List.of(), Map.of(), Map.of(), Map.of(), Map.of())));
     }
 }

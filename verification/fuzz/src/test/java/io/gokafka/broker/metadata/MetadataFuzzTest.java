@@ -73,6 +73,7 @@ class MetadataFuzzTest {
                             "ann",
                             List.of(ScramCredential.ofSalted(ScramMechanism.SHA_256, 4096, new byte[4], new byte[32])),
                             true),
+                    new ClusterRecord.UserDeleted("ann", 1000),
                     new ClusterRecord.QuotasChanged(
                             new QuotaEntity(Optional.of("ann"), Optional.empty()),
                             Map.of(QuotaType.PRODUCER_BYTE_RATE, 1e6)),

@@ -12,8 +12,8 @@ import io.gokafka.client.GokafkaClient;
         summary = "delete a user and close their sessions",
         examples = "gokafka users delete billing",
         details = """
-                Closes the user's sessions and removes the permissions of [their
-                certificates](docs/operations/certificates.md#revoke-a-certificate), but keeps their ACLs. A user
+                Closes the user's sessions and invalidates their password, OAuth tokens and
+                [certificates](docs/operations/certificates.md#revoke-a-certificate), but keeps their ACLs. A user
                 without a password can be deleted if an ACL refers to them.
                 """)
 public final class UsersDeleteCommand extends ClientCommand {
@@ -22,16 +22,7 @@ public final class UsersDeleteCommand extends ClientCommand {
         String user = AclViews.user(invocation);
         try (GokafkaClient client = connection.connect(invocation)) {
             int rules = client.access().rules(AclViews.of(Acl.USER + user)).size();
-            boolean hasPassword = client.access().users().stream()
-                    .anyMatch(each -> each.name().equals(user));
             client.access().deleteUser(user);
-            if (!hasPassword) {
-                invocation
-                        .err()
-                        .println("warning: " + user
-                                + " had no password, so only their certificates lose their permissions."
-                                + " OAuth tokens and superusers are not affected; see 'gokafka acls deny'.");
-            }
             output.showLine(
                     invocation.out(),
                     "deleted user " + user

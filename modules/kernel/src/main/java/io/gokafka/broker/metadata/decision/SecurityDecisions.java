@@ -13,9 +13,11 @@ import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.ScramMechanism;
 import io.gokafka.api.security.Session;
+import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
 import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
+import io.gokafka.broker.metadata.ClusterRecord.UserDeleted;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.Password;
 import io.gokafka.broker.metadata.PasswordChange;
@@ -24,6 +26,7 @@ import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Hosts;
 import io.gokafka.broker.text.Printable;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -110,8 +113,7 @@ public final class SecurityDecisions {
         Map<String, List<ScramCredential>> users = state.view().security().users();
         Password before = state.view().security().password(name, initial);
         int deleted = (int) users.values().stream().filter(List::isEmpty).count();
-        boolean canRemember = initial.isEmpty() && deleted < MAX_ENTRIES;
-        if (!canRemember || !deletesUserOfCertificates(state, request)) {
+        if (deleted >= MAX_ENTRIES || !deletesUserWithoutPassword(state, request, initial)) {
             checkExistence(
                     request,
                     before.credentials().stream()
@@ -126,8 +128,24 @@ public final class SecurityDecisions {
         // authenticate with a certificate.
         boolean deletesUser = after.credentials().isEmpty() && request.exists().orElse(false);
         boolean isRemembered = !initial.isEmpty() || (deletesUser && deleted < MAX_ENTRIES);
-        return ClusterDecisions.decision(
-                List.of(new UserChanged(name, after.credentials(), isRemembered, change)), new AlterUser.Result());
+        List<ClusterRecord> records = new ArrayList<>();
+        records.add(new UserChanged(name, after.credentials(), isRemembered, change));
+        if (recordsDeletion(state, name, initial, deletesUser)) {
+            records.add(new UserDeleted(name, nowMillis));
+        }
+        return ClusterDecisions.decision(records, new AlterUser.Result());
+    }
+
+    /** An earlier version stored no time for a deletion, so the time at which that user is recreated takes its place. */
+    private static boolean recordsDeletion(
+            ClusterState state, String name, List<ScramCredential> initial, boolean deletesUser) {
+        SecurityImage security = state.view().security();
+        if (security.deletions().containsKey(name)) {
+            return deletesUser;
+        }
+        return (deletesUser || security.isDeleted(name, initial))
+                && state.level().includes(FeatureLevel.REMOVALS)
+                && security.deletions().size() < MAX_ENTRIES;
     }
 
     /** Throws {@link RequestException} for a name that a user with a password cannot have. */
@@ -139,15 +157,23 @@ public final class SecurityDecisions {
     }
 
     /**
-     * Whether the request deletes a certificate-only user. Only an ACL shows that such a user exists, so a misspelled name is still
-     * rejected.
+     * Whether the request deletes a user that has only certificates or tokens. Only an ACL or the initial users file shows that such a user
+     * exists, so a misspelled name is still rejected.
      */
-    private static boolean deletesUserOfCertificates(ClusterState state, AlterUser request) {
+    private static boolean deletesUserWithoutPassword(
+            ClusterState state, AlterUser request, List<ScramCredential> initial) {
         SecurityImage security = state.view().security();
-        return request.exists().orElse(false)
-                && request.set().isEmpty()
-                && !request.remove().isEmpty()
-                && state.level().includes(FeatureLevel.ACCOUNTS)
+        if (!request.exists().orElse(false)
+                || !request.set().isEmpty()
+                || request.remove().isEmpty()) {
+            return false;
+        }
+        if (!initial.isEmpty()) {
+            return state.level().includes(FeatureLevel.REMOVALS)
+                    && security.password(request.name(), initial).credentials().isEmpty()
+                    && !security.isDeleted(request.name(), initial);
+        }
+        return state.level().includes(FeatureLevel.ACCOUNTS)
                 && !security.users().containsKey(request.name())
                 && security.acls().stream().anyMatch(acl -> acl.principal().equals(Acl.USER + request.name()));
     }

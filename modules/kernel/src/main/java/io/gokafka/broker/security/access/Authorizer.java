@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * Decides who has which permissions. Brokers and super users have all of them. So do unauthenticated clients until security is required,
  * just as before it was enabled. For everyone else the ACLs decide, and anything that no ACL allows is denied.
  *
- * <p>Unlike a password, a certificate cannot be changed. A deleted user's certificate therefore has no permissions, and a deny ACL that
- * names a super user applies to that user's certificates.
+ * <p>Unlike a password, a certificate cannot be changed. A deleted user's certificate therefore has no permissions, which also stops the
+ * schedules and dead-lettering that were set up with it, and a deny ACL that names a super user applies to that user's certificates.
  */
 public final class Authorizer implements Rights {
     private final SecurityMode mode;
@@ -218,6 +218,10 @@ public final class Authorizer implements Rights {
 
     /** Returns the decision and its reason, for an administrator. */
     public CheckAccess.Result explain(CheckAccess question) {
+        if (isDeleted.test(question.user())) {
+            return new CheckAccess.Result(
+                    false, "the user was deleted, and cannot authenticate until you run 'gokafka users create'");
+        }
         if (isSuper(question.user())) {
             return new CheckAccess.Result(
                     true,
@@ -238,11 +242,8 @@ public final class Authorizer implements Rights {
                     .filter(Acl::allows);
             deciding = onCluster.isPresent() ? onCluster : deciding;
         }
-        String deleted = isDeleted.test(question.user())
-                ? "; however, the user was deleted, so its permissions apply only to OAuth tokens until you run 'gokafka users create'"
-                : "";
         boolean allows = deciding.filter(Acl::allows).isPresent();
-        String reason = deciding.map(acl -> "matching ACL: " + acl + (allows ? deleted : ""))
+        String reason = deciding.map(acl -> "matching ACL: " + acl)
                 .orElseGet(() -> "missing ACL: allow " + principalOf(question) + " " + right);
         Optional<Acl> ofGroup = groups.isEmpty() && (allows || deciding.isEmpty())
                 ? index().ofAnyGroup(question.host(), right, !allows)

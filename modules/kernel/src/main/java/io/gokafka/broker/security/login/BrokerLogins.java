@@ -71,11 +71,11 @@ public final class BrokerLogins implements Logins {
         this.isOpen = isOpen;
         this.audit = audit;
         boolean hasTokens = !settings.get(SecurityKeys.JWKS).isEmpty();
-        tokens = hasTokens ? Optional.of(new Tokens(settings, clock)) : Optional.empty();
+        tokens = hasTokens ? Optional.of(new Tokens(settings, users, clock)) : Optional.empty();
         mechanisms = settings.get(SecurityKeys.MECHANISMS).stream()
                 .filter(name -> hasTokens || !name.equals(OAUTH))
                 .toList();
-        certificates = new CertificateLogins(settings);
+        certificates = new CertificateLogins(settings, users);
     }
 
     @Override

@@ -2,19 +2,21 @@ package io.gokafka.broker.security.login;
 
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.security.Session;
+import io.gokafka.broker.codec.IssueTime;
 import io.gokafka.broker.config.NameSource;
 import io.gokafka.broker.config.SecurityKeys;
 import io.gokafka.broker.security.tls.CertificateNames;
 import io.gokafka.broker.security.tls.PeerCertificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Creates the session for a peer that has presented a certificate. Immutable. */
+/** Creates the session for a peer that has presented a certificate. Thread-safe. */
 final class CertificateLogins {
-    private record OfCertificate(String user, PeerCertificate peer) implements Session {
+    private record OfCertificate(String user, PeerCertificate peer, Instant issued, Users users) implements Session {
         @Override
         public boolean isBroker() {
             return peer.isBroker();
@@ -27,24 +29,29 @@ final class CertificateLogins {
 
         @Override
         public Optional<String> ended() {
-            return peer.problem();
+            return isBroker() ? peer.problem() : peer.problem().or(() -> users.revocation(user, "certificate", issued));
         }
     }
 
     private final List<NameSource> sources;
     private final UnaryOperator<String> rules;
+    private final Users users;
 
-    CertificateLogins(Settings settings) {
+    CertificateLogins(Settings settings, Users users) {
+        this.users = users;
         sources = settings.get(SecurityKeys.NAME_SOURCES);
         rules = settings.get(SecurityKeys.NAME_RULES);
     }
 
     /** Throws {@link Refusal} if the certificate is no longer valid, or no username can be derived from it. */
     Session session(PeerCertificate peer) {
-        peer.problem().ifPresent(why -> {
+        X509Certificate certificate = peer.certificate();
+        String user = peer.isBroker() ? brokerName(certificate) : userName(certificate);
+        Session session = new OfCertificate(user, peer, IssueTime.of(certificate), users);
+        session.ended().ifPresent(why -> {
             throw new Refusal(why);
         });
-        return new OfCertificate(peer.isBroker() ? brokerName(peer.certificate()) : userName(peer.certificate()), peer);
+        return session;
     }
 
     /** The name that the audit log shows. */

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,11 +54,13 @@ final class Tokens {
     private final List<String> audience;
     private final String userClaim;
     private final TokenGroups groups;
+    private final Users users;
     private final InstantSource clock;
     private volatile boolean sourceIsDown;
 
     /** Throws {@link ConfigException} if the settings are unusable. */
-    Tokens(Settings settings, InstantSource clock) {
+    Tokens(Settings settings, Users users, InstantSource clock) {
+        this.users = users;
         this.clock = clock;
         userClaim = settings.get(SecurityKeys.USER_CLAIM);
         groups = new TokenGroups(settings.get(SecurityKeys.GROUPS_CLAIM));
@@ -189,11 +192,24 @@ final class Tokens {
                     + ", which is in the future; check for clock skew");
         }
         Session session = new Expiring(
-                user, groups.of(claims.getClaims()), claims.getExpirationTime().toInstant(), clock);
+                user,
+                groups.of(claims.getClaims()),
+                issued(claims),
+                claims.getExpirationTime().toInstant(),
+                users,
+                clock);
         session.ended().ifPresent(why -> {
             throw new Refusal(why);
         });
         return session;
+    }
+
+    /** A token without a date may be older than any deletion of its user. */
+    private static Instant issued(JWTClaimsSet claims) {
+        return Optional.ofNullable(claims.getIssueTime())
+                .or(() -> Optional.ofNullable(claims.getNotBeforeTime()))
+                .map(Date::toInstant)
+                .orElse(Instant.MIN);
     }
 
     /** A SPIFFE JWT-SVID does not need {@code iss}, because its {@code sub} starts with the trust domain. */
@@ -213,7 +229,9 @@ final class Tokens {
         return value == null ? "missing" : "'" + Printable.text(value.toString()) + "'";
     }
 
-    private record Expiring(String user, Set<String> groups, Instant expiry, InstantSource clock) implements Session {
+    private record Expiring(
+            String user, Set<String> groups, Instant issued, Instant expiry, Users users, InstantSource clock)
+            implements Session {
         @Override
         public Optional<Duration> lifetime() {
             return Optional.of(Duration.between(clock.instant(), expiry));
@@ -221,7 +239,9 @@ final class Tokens {
 
         @Override
         public Optional<String> ended() {
-            return clock.instant().isBefore(expiry) ? Optional.empty() : Optional.of("the token has expired");
+            return clock.instant().isBefore(expiry)
+                    ? users.revocation(user, "token", issued)
+                    : Optional.of("the token has expired");
         }
     }
 }

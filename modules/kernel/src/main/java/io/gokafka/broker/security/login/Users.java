@@ -15,9 +15,11 @@ import io.gokafka.api.tls.CryptoThreads;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.Password;
 import io.gokafka.broker.metadata.SecurityImage;
+import io.gokafka.broker.text.Printable;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -113,13 +115,27 @@ public final class Users {
         return image.get().security().password(name, initial(name));
     }
 
-    /**
-     * Whether a user was deleted and has not been recreated. Initial users are exempt, because older versions let an operator delete such a
-     * user's password and keep using its certificate.
-     */
+    /** Whether a user was deleted and has not been recreated. */
     public boolean isDeleted(String name) {
-        List<ScramCredential> stored = image.get().security().users().get(name);
-        return stored != null && stored.isEmpty() && initial(name).isEmpty();
+        return image.get().security().isDeleted(name, initial(name));
+    }
+
+    /**
+     * Why a deletion has invalidated a user's certificate or token, if it has.
+     *
+     * @param kind "certificate" or "token"
+     */
+    Optional<String> revocation(String name, String kind, Instant issued) {
+        SecurityImage security = image.get().security();
+        if (security.isDeleted(name, initial(name))) {
+            return Optional.of("user '" + Printable.text(name)
+                    + "' was deleted; an administrator can recreate it with 'gokafka users create'");
+        }
+        Long deleted = security.deletions().get(name);
+        return deleted == null || issued.isAfter(Instant.ofEpochMilli(deleted))
+                ? Optional.empty()
+                : Optional.of("user '" + Printable.text(name) + "' was deleted at " + Instant.ofEpochMilli(deleted)
+                        + ", and this " + kind + " is not dated after that; get a new one");
     }
 
     /** A user's credentials from the initial users file. */

@@ -104,10 +104,58 @@ class SecurityDecisionsTest {
         accounts.deleteUser();
         assertTrue(users.isDeleted("ann"));
         assertEquals(List.of(), users.names());
-        assertFalse(new Users(Map.of("ann", ScramCredential.allOf("first", new SecureRandom())), accounts::image)
+        assertTrue(new Users(Map.of("ann", ScramCredential.allOf("first", new SecureRandom())), accounts::image)
                 .isDeleted("ann"));
         accounts.set("new", SHA_512);
         assertFalse(users.isDeleted("ann"));
+    }
+
+    @Test
+    void anInitialUserCanBeDeletedAfterItsPasswordWasRemoved() {
+        List<ScramCredential> initial = ScramCredential.allOf("first", new SecureRandom());
+        Accounts cluster = new Accounts(FeatureLevel.REMOVALS, initial);
+        cluster.set("second", SHA_512);
+        cluster.delete(SHA_512);
+        assertFalse(cluster.image().security().isDeleted("ann", initial));
+
+        cluster.deleteUser();
+
+        assertTrue(cluster.image().security().isDeleted("ann", initial));
+        assertThrows(RequestException.class, cluster::deleteUser);
+    }
+
+    @Test
+    void theTimeOfADeletionOutlivesTheUsersRecreation() {
+        Accounts upgraded = new Accounts(FeatureLevel.ACCOUNTS);
+        upgraded.set("first", SHA_512);
+        upgraded.deleteUser();
+        assertEquals(Map.of(), upgraded.image().security().deletions(), "older brokers could not read the record");
+        assertFalse(
+                upgraded.image().security().isDeleted("ann", ScramCredential.allOf("initial", new SecureRandom())),
+                "an initial user that an earlier version deleted keeps its certificate");
+
+        upgraded.raise(FeatureLevel.REMOVALS);
+        upgraded.set("second", SHA_512);
+        Map<String, Long> recreation = Map.of("ann", upgraded.now().toEpochMilli());
+        upgraded.pass(Duration.ofDays(1));
+        upgraded.changePassword("third");
+        upgraded.delete(SHA_512);
+        upgraded.set("fourth", SHA_512);
+        assertEquals(recreation, upgraded.image().security().deletions());
+
+        upgraded.deleteUser();
+        assertEquals(
+                Map.of("ann", upgraded.now().toEpochMilli()),
+                upgraded.image().security().deletions());
+    }
+
+    @Test
+    void aSnapshotKeepsTheLatestDeletion() {
+        ClusterRecord.UserDeleted latest = new ClusterRecord.UserDeleted("ann", 7);
+        SecurityState state = new SecurityState();
+        state.apply(latest);
+        state.apply(new ClusterRecord.UserDeleted("ann", 5));
+        assertEquals(List.of(latest), state.records());
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.request.CheckAccess;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Acl;
@@ -77,6 +78,10 @@ class AuthorizerTest {
         assertFalse(authorizer.writesSomeTopic(deleted));
         assertFalse(authorizer.hasAny(deleted.session()));
         assertTrue(authorizer.has(ANN.with(new ByCertificate("bob")), Right.topic(READ, "orders")));
+        CheckAccess.Result result =
+                authorizer.explain(new CheckAccess("ann", "10.0.0.1", Right.topic(READ, "orders"), List.of()));
+        assertFalse(result.allowed());
+        assertTrue(result.reason().contains("was deleted"), result.reason());
     }
 
     @Test

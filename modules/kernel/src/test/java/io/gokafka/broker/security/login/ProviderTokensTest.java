@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tokens and key sets in the shapes of real providers. The JSON here has apostrophes for quotes. */
 @Tag("slow")
 class ProviderTokensTest {
+    private static final Users USERS = new Users(Map.of(), () -> ClusterImage.EMPTY);
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(1000));
     private static final KeyPair RSA = pair("RSA");
     private static final KeyPair EDWARDS = pair("Ed25519");
@@ -67,7 +68,7 @@ class ProviderTokensTest {
 
     @Test
     void headersOfEntraKeycloakOktaAndSpiffeAreTaken() throws Exception {
-        Tokens tokens = new Tokens(settings(), CLOCK);
+        Tokens tokens = new Tokens(settings(), USERS, CLOCK);
         for (String header : List.of(
                 HEADER,
                 "{'typ':'JWT','alg':'RS256','x5t':'1','kid':'1'}",
@@ -94,12 +95,13 @@ class ProviderTokensTest {
                         token(HEADER, CLAIMS.replace("'iss':'us',", "")), "its iss is missing",
                         token(HEADER, CLAIMS.replace("}", ",'nbf':1061}")), "its nbf",
                         token(HEADER, CLAIMS.replace("sub", "azp")), "oauth-user-claim")
-                .forEach((token, reason) -> assertRefused(reason, () -> new Tokens(settings(), CLOCK).check(token)));
+                .forEach((token, reason) ->
+                        assertRefused(reason, () -> new Tokens(settings(), USERS, CLOCK).check(token)));
     }
 
     @Test
     void aSpiffeTokenNeedsNoIssuerInItsOwnTrustDomain() throws Exception {
-        Tokens tokens = new Tokens(settings("oauth-issuer", "us, spiffe://example.org"), CLOCK);
+        Tokens tokens = new Tokens(settings("oauth-issuer", "us, spiffe://example.org"), USERS, CLOCK);
         String claims = "{'aud':['kafka'],'exp':2000,'sub':'spiffe://example.org/app'}";
         assertEquals(
                 "spiffe://example.org/app", tokens.check(token(HEADER, claims)).user());
@@ -109,7 +111,7 @@ class ProviderTokensTest {
 
     @Test
     void tokensHaveUpTo64KiB() throws Exception {
-        Tokens tokens = new Tokens(settings(), CLOCK);
+        Tokens tokens = new Tokens(settings(), USERS, CLOCK);
         String large = token(HEADER, CLAIMS.replace("}", ",'groups':'" + "g".repeat(48_600) + "'}"));
         assertTrue(large.length() > 65_000);
         assertEquals("ann", tokens.check(large).user());
@@ -149,12 +151,13 @@ class ProviderTokensTest {
             for (String setting : List.of("tls-ca-file", "oauth-ca-file")) {
                 assertEquals(
                         "ann",
-                        new Tokens(settings("oauth-jwks", address, setting, ca), CLOCK)
+                        new Tokens(settings("oauth-jwks", address, setting, ca), USERS, CLOCK)
                                 .check(token)
                                 .user());
             }
             Tokens distrusting = new Tokens(
                     settings("oauth-jwks", address, "tls-ca-file", ca, "oauth-ca-file", openssl.path("other.pem")),
+                    USERS,
                     CLOCK);
             assertEquals(
                     ErrorCode.UNAVAILABLE,
@@ -168,19 +171,14 @@ class ProviderTokensTest {
     @Test
     void aDiscoveryDocumentIsAnsweredWithTheAddressOfItsKeys() throws Exception {
         Files.writeString(folder.resolve("keys"), "{\"jwks_uri\":\"https://id.example.org/certs\"}");
-        assertTrue(assertThrows(ConfigException.class, () -> new Tokens(settings(), CLOCK))
+        assertTrue(assertThrows(ConfigException.class, () -> new Tokens(settings(), USERS, CLOCK))
                 .toString()
                 .endsWith("set oauth-jwks=https://id.example.org/certs"));
     }
 
     private String bySasl(String message) throws InterruptedException {
         SaslExchange exchange = new BrokerLogins(
-                        settings(),
-                        new Users(Map.of(), () -> ClusterImage.EMPTY),
-                        _ -> Optional.empty(),
-                        () -> true,
-                        new Audit(Optional.empty(), CLOCK),
-                        CLOCK)
+                        settings(), USERS, _ -> Optional.empty(), () -> true, new Audit(Optional.empty(), CLOCK), CLOCK)
                 .sasl("OAUTHBEARER", "127.0.0.1:1");
         exchange.answer(message.getBytes(UTF_8));
         return exchange.session().orElseThrow().user();

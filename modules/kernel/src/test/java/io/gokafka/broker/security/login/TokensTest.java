@@ -3,6 +3,7 @@ package io.gokafka.broker.security.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -20,7 +21,12 @@ import com.sun.net.httpserver.HttpServer;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.security.ScramMechanism;
+import io.gokafka.api.security.Session;
+import io.gokafka.broker.metadata.Accounts;
+import io.gokafka.broker.state.FeatureLevel;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
@@ -32,6 +38,7 @@ import org.junit.jupiter.api.Test;
 class TokensTest {
     private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("1").generate();
     private final HttpServer provider = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final Accounts accounts = new Accounts(FeatureLevel.REMOVALS);
     private final Tokens tokens;
 
     TokensTest() throws Exception {
@@ -49,6 +56,7 @@ class TokensTest {
                         "us",
                         "oauth-audience",
                         "a,b")),
+                new Users(Map.of(), accounts::image),
                 InstantSource.system());
     }
 
@@ -75,6 +83,25 @@ class TokensTest {
                 signed(claims().expirationTime(Date.from(Instant.now().minusSeconds(2))), key))) {
             assertThrows(Refusal.class, () -> tokens.check(token), token);
         }
+    }
+
+    @Test
+    void deletingAUserInvalidatesItsTokensForGood() throws Exception {
+        accounts.set("first", ScramMechanism.SHA_512);
+        String old = signed(claims().issueTime(Date.from(accounts.now())), key);
+        String undated = signed(claims(), key);
+        Session session = tokens.check(old);
+
+        accounts.deleteUser();
+        accounts.pass(Duration.ofSeconds(1));
+        String later = signed(claims().issueTime(Date.from(accounts.now())), key);
+        assertTrue(session.ended().orElseThrow().contains("was deleted"));
+        assertThrows(Refusal.class, () -> tokens.check(later));
+
+        accounts.set("second", ScramMechanism.SHA_512);
+        assertEquals("ann", tokens.check(later).user());
+        assertThrows(Refusal.class, () -> tokens.check(old));
+        assertThrows(Refusal.class, () -> tokens.check(undated));
     }
 
     @Test
