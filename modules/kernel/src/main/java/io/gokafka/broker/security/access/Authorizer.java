@@ -171,7 +171,7 @@ public final class Authorizer implements Rights {
         return audit.isOn();
     }
 
-    /** Audits each part of an allowed change. Fails like {@link Audit#change}. */
+    /** Audits each part of an allowed change, before it is made. Fails like {@link Audit#change}. */
     void record(RequestContext client, Right right, String request, Stream<String> parts, ChangeKind kind) {
         if (!audit.isOn()) {
             return;
@@ -181,6 +181,9 @@ public final class Authorizer implements Rights {
         Right shown = right;
         for (Iterator<String> each = parts.iterator(); each.hasNext(); shown = shortened(right)) {
             audit.change(event(true, client, shown, request, each.next()), kind);
+        }
+        if (kind == ChangeKind.ADMIN) {
+            audit.awaitWritten();
         }
     }
 

@@ -61,6 +61,11 @@ public final class Audit {
         file.ifPresent(out -> out.addChange(clock.instant(), event.fields(kind), kind));
     }
 
+    /** Blocks until the audited changes are in the file, where they survive a crash of the broker, but for at most a second. */
+    public void awaitWritten() {
+        file.ifPresent(AuditFile::awaitFlush);
+    }
+
     /** Audits an authentication, a read or a write, unless it has already been logged this minute. */
     public void repeated(AuditEvent event) {
         addWithin(event.right().isPresent() ? accessBudget : loginBudget, event);

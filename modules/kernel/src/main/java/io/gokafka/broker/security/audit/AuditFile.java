@@ -20,6 +20,7 @@ import java.io.RandomAccessFile;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -41,12 +42,17 @@ public final class AuditFile implements AutoCloseable {
     /** The buffer limit in characters. Group changes may use twice as much, and administrators' changes three times as much. */
     private static final int MAX_WAITING = 4 << 20;
 
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
+
     private final RotatingFiles files;
     private final LineFormat format;
     private final Object writing = new Object();
     private StringBuilder waiting = new StringBuilder();
     private long dropped;
     private volatile boolean failing;
+
+    /** Whether {@link #awaitFlush} has timed out, and the write that held it up may still be running. */
+    private volatile boolean stalled;
 
     /** Creates the file with owner-only permissions. Throws {@link ConfigException} if it cannot be written. */
     public AuditFile(Path file, LineFormat format) {
@@ -105,9 +111,22 @@ public final class AuditFile implements AutoCloseable {
         return format == LineFormat.JSON ? Json.of(all) : AuditEvent.text(all) + "\n";
     }
 
+    /** Like {@link #flush}, but gives up on a stalled disk, which must not block the changes that would take this broker out of service. */
+    void awaitFlush() {
+        if (failing || stalled) {
+            return;
+        }
+        try {
+            stalled = !Thread.ofVirtual().name("audit-flush").start(this::flush).join(FLUSH_TIMEOUT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Writes the buffered lines. Whatever cannot be written is kept for the next call. */
     public void flush() {
         synchronized (writing) {
+            stalled = false;
             String lines = peek();
             if (lines.isEmpty()) {
                 return;

@@ -19,14 +19,21 @@ import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.Right;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Session;
+import io.gokafka.broker.config.LineFormat;
 import io.gokafka.broker.security.audit.Audit;
+import io.gokafka.broker.security.audit.AuditFile;
+import io.gokafka.broker.security.audit.ChangeKind;
 import io.gokafka.broker.text.Hosts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AuthorizerTest {
     private static final RequestContext ANN = new RequestContext("", "10.0.0.7:5000").with(() -> "ann");
@@ -62,6 +69,17 @@ class AuthorizerTest {
         assertFalse(authorizer.has(ANN.with(new ByCertificate("admin")), Right.topic(READ, "orders")));
         assertTrue(authorizer.has(ANN.with(new ByCertificate("admin")), Right.topic(READ, "others")));
         assertTrue(authorizer.has(ANN.with(() -> "admin"), Right.topic(READ, "orders")));
+    }
+
+    @Test
+    void anAdminChangeIsInTheAuditFileBeforeItIsMade(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("audit.log");
+        Audit audit = new Audit(Optional.of(new AuditFile(file, LineFormat.TEXT)), InstantSource.system());
+
+        new Authorizer(SecurityMode.REQUIRED, Set.of("ann"), List::of, audit)
+                .record(ANN, Right.topic(ALL, "orders"), "DeleteTopic", Stream.of(""), ChangeKind.ADMIN);
+
+        assertTrue(Files.readString(file).contains("request=DeleteTopic"));
     }
 
     @Test
