@@ -4,6 +4,8 @@ import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.CheckRestore;
 import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
@@ -123,8 +125,16 @@ public final class BackupsRestoreCommand extends ClientCommand {
                     .err()
                     .println("restoring backup " + backup.id() + " (" + BackupViews.age(backup)
                             + " old). The restore continues even if this command exits.");
-            Function<DescribeBackups.Result, Optional<DescribeBackups.Restore>> own =
-                    state -> state.restore().filter(restore -> restore.id().equals(request.id()));
+            show(invocation, awaitEnd(invocation, client, request.id()));
+        }
+        return ExitCode.OK;
+    }
+
+    private static DescribeBackups.Restore awaitEnd(Invocation invocation, GokafkaClient client, UUID id)
+            throws InterruptedException {
+        Function<DescribeBackups.Result, Optional<DescribeBackups.Restore>> own =
+                state -> state.restore().filter(restore -> restore.id().equals(id));
+        try {
             DescribeBackups.Result end = new BackupWait(invocation, client)
                     .until(
                             "restoring",
@@ -132,13 +142,19 @@ public final class BackupsRestoreCommand extends ClientCommand {
                                     .map(BackupsRestoreCommand::hasEnded)
                                     .orElse(true),
                             state -> own.apply(state).map(DescribeBackups.Restore::progress));
-            show(
-                    invocation,
-                    own.apply(end)
-                            .orElseThrow(() -> CliException.failed(
-                                    "another restore has started since; see 'gokafka backups status'")));
+            return own.apply(end)
+                    .orElseThrow(() ->
+                            CliException.failed("another restore has started since; see 'gokafka backups status'"));
+        } catch (RequestException e) {
+            if (e.code() != ErrorCode.UNAUTHENTICATED && e.code() != ErrorCode.SESSION_ENDED) {
+                throw e;
+            }
+            throw CliException.failed(
+                    "the restore continues, but your credentials are no longer accepted. Its last step replaces passwords"
+                            + " from initial-users-file with those in the backup, so switch to the password that you used on"
+                            + " the old cluster, then run 'gokafka backups status' to see the result",
+                    e);
         }
-        return ExitCode.OK;
     }
 
     private void showDryRun(Invocation invocation, CheckRestore.Result plan) {

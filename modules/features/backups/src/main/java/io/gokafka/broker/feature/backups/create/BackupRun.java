@@ -11,6 +11,7 @@ import io.gokafka.broker.feature.backups.store.BackupId;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.backups.store.Problem;
+import io.gokafka.broker.feature.backups.store.UserDeletions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.request.ClusterCaller;
@@ -201,6 +202,7 @@ final class BackupRun {
     /** The schemas are read after the ends, so the backup has the schema of each of its records. */
     private Map<String, Map<String, byte[]>> states(Cut cut, Scope scope) throws InterruptedException {
         Map<String, Map<String, byte[]>> states = new TreeMap<>(cut.positions());
+        UserDeletions.addTo(states, cut.image().security().deletions());
         for (PortableState<?> state : parts.states().all()) {
             try {
                 states.putIfAbsent(

@@ -7,9 +7,12 @@ import io.gokafka.api.security.ScramCredential;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.broker.dynamic.BrokerConfigs;
 import io.gokafka.broker.feature.backups.store.Point;
+import io.gokafka.broker.feature.backups.store.UserDeletions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.metadata.SecurityImage;
 import io.gokafka.broker.request.ClusterCaller;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
 /** Adds a point's users, and its settings for all brokers. No request exports those, because users have password hashes. */
-record AccountImport(ClusterCaller cluster, Point point, String importer) {
+record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, String importer) {
     private static final int USERS_AT_ONCE = 200;
 
     static boolean hasSecurity(ClusterCaller cluster) {
@@ -37,29 +40,48 @@ record AccountImport(ClusterCaller cluster, Point point, String importer) {
             }
         });
         if (hasSecurity(cluster)) {
-            point.users()
-                    .forEach((name, stored) -> userNote(
-                                    stored,
-                                    cluster.kernel().security().users().credentials(name),
-                                    cluster.image().security().users().containsKey(name))
-                            .ifPresent(heading -> notes.add(heading, name)));
+            SecurityImage here = cluster.image().security();
+            point.users().forEach((name, stored) -> {
+                List<ScramCredential> after =
+                        isRestored(here, name) ? stored : here.users().getOrDefault(name, List.of());
+                boolean isInitial =
+                        !cluster.kernel().security().users().initial(name).isEmpty();
+                userNote(stored, after, isInitial && !isOwnHistory).ifPresent(heading -> notes.add(heading, name));
+            });
         } else if (!point.users().isEmpty()) {
             notes.add("Users are not restored because this cluster runs with security=off.");
         }
     }
 
-    /** Hashes with different salts do not show whether the passwords are equal. A deleted user has no credentials. Pure. */
-    static Optional<String> userNote(List<ScramCredential> stored, List<ScramCredential> here, boolean isInMetadata) {
-        if (Set.copyOf(stored).equals(Set.copyOf(here)) || (here.isEmpty() && !isInMetadata)) {
-            return Optional.empty();
+    /**
+     * A change that was made on this cluster wins over the backup, and the backup wins over the initial users file. If this cluster
+     * has had all of the backup's users, one can only be missing here because its password was removed since.
+     */
+    private boolean isRestored(SecurityImage here, String name) {
+        return !isOwnHistory && !here.users().containsKey(name);
+    }
+
+    /**
+     * Hashes with different salts do not show whether the passwords are equal. A deleted user has no credentials. Pure.
+     *
+     * @param after the user's credentials after the restore
+     * @param isInitial whether this is a new cluster whose initial users file has the user
+     */
+    static Optional<String> userNote(List<ScramCredential> stored, List<ScramCredential> after, boolean isInitial) {
+        if (Set.copyOf(stored).equals(Set.copyOf(after))) {
+            return Optional.of(
+                            stored.isEmpty()
+                                    ? "These users lose their password from initial-users-file, because it was removed before the backup"
+                                    : "These users get their password from the backup instead of initial-users-file")
+                    .filter(_ -> isInitial);
         }
-        if (here.isEmpty()) {
+        if (after.isEmpty()) {
             return Optional.of("Users deleted from this cluster are not restored");
         }
         return Optional.of(
                 stored.isEmpty()
-                        ? "Users deleted before the backup can authenticate to this cluster. Run 'gokafka users delete NAME' for"
-                        : "Some users keep their password from this cluster rather than the backup, so a retired password may work again. Run 'gokafka users password NAME' for");
+                        ? "These users were deleted before the backup, but keep the password that was set on this cluster"
+                        : "These users keep the password that was set on this cluster");
     }
 
     void run() throws InterruptedException {
@@ -67,10 +89,14 @@ record AccountImport(ClusterCaller cluster, Point point, String importer) {
         if (!hasSecurity(cluster)) {
             return;
         }
-        // The operator's own password stays, and so does a deletion that was made here.
-        Set<String> here = Set.copyOf(cluster.kernel().security().users().names());
+        for (List<Map.Entry<String, Long>> some : UserDeletions.of(point).entrySet().stream()
+                .gather(Gatherers.windowFixed(USERS_AT_ONCE))
+                .toList()) {
+            cluster.change(image -> deletions(image, some));
+        }
+        SecurityImage here = cluster.image().security();
         List<String> missing = point.users().keySet().stream()
-                .filter(name -> !here.contains(name))
+                .filter(name -> isRestored(here, name))
                 .toList();
         for (List<String> some :
                 missing.stream().gather(Gatherers.windowFixed(USERS_AT_ONCE)).toList()) {
@@ -90,9 +116,17 @@ record AccountImport(ClusterCaller cluster, Point point, String importer) {
         return all.equals(present) ? List.of() : List.of(new ClusterRecord.BrokerConfigured(Optional.empty(), all));
     }
 
+    private static List<ClusterRecord> deletions(ClusterImage image, List<Map.Entry<String, Long>> times) {
+        return times.stream()
+                .filter(_ -> image.level().includes(FeatureLevel.REMOVALS))
+                .filter(each -> each.getValue() > image.security().deletions().getOrDefault(each.getKey(), 0L))
+                .<ClusterRecord>map(each -> new ClusterRecord.UserDeleted(each.getKey(), each.getValue()))
+                .toList();
+    }
+
     private List<ClusterRecord> users(ClusterImage image, List<String> names) {
         return names.stream()
-                .filter(name -> !image.security().users().containsKey(name))
+                .filter(name -> isRestored(image.security(), name))
                 .<ClusterRecord>map(name -> {
                     List<ScramCredential> credentials = point.users().getOrDefault(name, List.of());
                     return new ClusterRecord.UserChanged(name, credentials, credentials.isEmpty());

@@ -2,13 +2,14 @@ package io.gokafka.broker.feature.backups.restore;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.security.Acl;
 import io.gokafka.api.source.SourceAccess;
+import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.feature.backups.store.Parallel;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.RegistryContent;
 import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.metadata.SecurityImage;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.transfer.AclRules;
@@ -128,7 +129,7 @@ final class StateImport {
             }
         }
         if (plan.isWhole()) {
-            AccountImport accounts = new AccountImport(cluster, plan.point(), importer);
+            AccountImport accounts = new AccountImport(cluster, plan.point(), isOwnHistory(), importer);
             accounts.addNotes(notes);
             if (!terms.isDryRun()) {
                 accounts.run();
@@ -205,12 +206,11 @@ final class StateImport {
                 }
                 yield Optional.empty();
             }
+            case AclRules rules when plan.isWhole() -> Optional.of(wantedAcls(rules, terms));
             default -> Optional.of(stored).filter(_ -> plan.isWhole());
         };
         if (wanted.isPresent()) {
-            if (stored instanceof AclRules rules) {
-                noteReturningAcls(rules, terms);
-            } else if (stored instanceof SourceAccess.Quotas && isOwnBackup()) {
+            if (stored instanceof SourceAccess.Quotas && isOwnBackup()) {
                 state.importFrom(PortableState.WHOLE, stored, terms.dryRun()).findings().stream()
                         .filter(finding -> finding.kind() == Finding.Kind.DIFFERS)
                         .forEach(finding -> notes.add("Quotas reset to their backed-up limits", finding.item()));
@@ -224,28 +224,29 @@ final class StateImport {
     }
 
     /** The notes are stored before the ACLs. A new leader that repeats the import would find no difference any more. */
-    private void noteReturningAcls(AclRules rules, ImportTerms terms) throws InterruptedException {
-        List<Acl> here = cluster.image().security().acls();
-        List<String> all = ReturningAcls.notes(rules.all().acls(), here);
-        if (all.isEmpty()) {
-            return;
-        }
-        List<String> shown = here.isEmpty() && !isOwnBackup()
+    private AclRules wantedAcls(AclRules stored, ImportTerms terms) throws InterruptedException {
+        SecurityImage here = cluster.image().security();
+        ReturningAcls acls = ReturningAcls.of(stored.all().acls(), here, isOwnHistory());
+        List<String> shown = here.acls().isEmpty()
+                        && !isOwnBackup()
+                        && acls.skipped().isEmpty()
+                        && !acls.added().isEmpty()
                 ? List.of(
                         "The restore adds every ACL in the backup, including any that were later removed from the old cluster. Review them with 'gokafka acls list'.")
-                : bounded(all);
+                : bounded(acls.notes());
         if (terms.isDryRun()) {
             shown.forEach(notes::add);
-        } else {
+        } else if (!shown.isEmpty()) {
             cluster.change(image -> RestoreDecisions.note(image, plan.request().id(), shown));
         }
+        return new AclRules(new SourceAccess.Acls(acls.restored(), stored.all().foreign()), stored.isOfGokafka());
     }
 
     private List<String> bounded(List<String> ofAcls) {
         List<String> shown = Notes.bounded(
                 ofAcls,
                 ACL_NOTE_CHARACTERS,
-                "See the log of broker " + cluster.kernel().self() + " for all added ACLs.");
+                "See the log of broker " + cluster.kernel().self() + " for all skipped and added ACLs.");
         if (!shown.equals(ofAcls)) {
             ofAcls.forEach(note -> LOG.log(System.Logger.Level.INFO, "{0}: {1}", importer, Printable.message(note)));
         }
@@ -275,6 +276,13 @@ final class StateImport {
 
     private boolean isOwnBackup() {
         return plan.point().clusterId().equals(cluster.kernel().directory().publicClusterId());
+    }
+
+    /** Whether the metadata has seen everything in the backup. After a recovery, it may be older than the backup. */
+    private boolean isOwnHistory() {
+        return isOwnBackup()
+                && !ClusterGeneration.of(cluster.kernel().directory().clusterId())
+                        .isRecovered();
     }
 
     private Map<String, byte[]> partsOf(PortableState<?> state) {

@@ -14,13 +14,13 @@ final class AccountImportTest {
     private final List<ScramCredential> second = ScramCredential.allOf("second", new SecureRandom());
 
     @Test
-    void onlyUsersThatStayDifferentAreNamed() {
-        assertEquals(Optional.empty(), AccountImport.userNote(first, first.reversed(), true));
-        assertEquals(Optional.empty(), AccountImport.userNote(first, List.of(), false));
-        assertTrue(AccountImport.userNote(second, first, false).orElseThrow().contains("gokafka users password"));
-        assertTrue(AccountImport.userNote(List.of(), first, false).orElseThrow().contains("gokafka users delete"));
-        assertTrue(AccountImport.userNote(first, List.of(), true)
-                .orElseThrow()
-                .contains("deleted from this cluster are not restored"));
+    void usersThatStayDifferentOrLoseTheirInitialPasswordAreNamed() {
+        assertEquals(Optional.empty(), AccountImport.userNote(first, first.reversed(), false));
+        assertTrue(AccountImport.userNote(first, first, true).orElseThrow().contains("from the backup"));
+        assertTrue(
+                AccountImport.userNote(List.of(), List.of(), true).orElseThrow().contains("lose their password"));
+        assertTrue(AccountImport.userNote(second, first, true).orElseThrow().contains("set on this cluster"));
+        assertTrue(AccountImport.userNote(List.of(), first, false).orElseThrow().contains("deleted before the backup"));
+        assertTrue(AccountImport.userNote(first, List.of(), false).orElseThrow().contains("are not restored"));
     }
 }

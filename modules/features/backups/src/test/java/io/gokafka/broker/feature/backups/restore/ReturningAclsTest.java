@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
+import io.gokafka.broker.metadata.SecurityImage;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReturningAclsTest {
@@ -22,8 +24,26 @@ class ReturningAclsTest {
                         ": gokafka acls remove User:bob --cluster --operation alter",
                         ", use the console: allow User:bob read on group 'literal*'",
                         ": gokafka acls remove 'Group:o'\\''x' --deny --topic 'bank*' --operation read --host 10.0.0.0/8"),
-                ReturningAcls.notes(backup, List.of(kept)).stream()
+                ReturningAcls.of(backup, image(List.of(kept), List.of()), false).notes().stream()
                         .map(note -> note.replaceFirst(".*To remove it", ""))
                         .toList());
+    }
+
+    @Test
+    void removedPermissionsAreSkippedButRemovedDenialsReturn() {
+        Acl remembered = Acl.allow("ann", Operation.READ, ResourceType.TOPIC, "payroll");
+        Acl forgotten = remembered.withPrincipal("User:bob");
+        Acl denial = remembered.withPrincipal("User:eve").denied();
+        List<Acl> backup = List.of(remembered, forgotten, denial);
+        SecurityImage here = image(List.of(), List.of(remembered));
+
+        assertEquals(
+                List.of(forgotten, denial),
+                ReturningAcls.of(backup, here, false).restored());
+        assertEquals(List.of(denial), ReturningAcls.of(backup, here, true).restored());
+    }
+
+    private static SecurityImage image(List<Acl> acls, List<Acl> revoked) {
+        return new SecurityImage(acls, revoked, Map.of(), Map.of(), Map.of(), Map.of());
     }
 }
