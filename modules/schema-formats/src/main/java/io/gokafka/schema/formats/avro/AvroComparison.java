@@ -6,14 +6,17 @@ import io.gokafka.schema.formats.common.Findings;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.avro.LogicalType;
+import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Field;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a reader's schema reads all that a writer's schema writes, by "Schema Resolution" of Avro's specification.
  *
  * <p>The verdicts are those of the library's {@code SchemaCompatibility}, which a test checks. But a default that does not
- * fit its type counts as none, because the reader fails on it. That class is not used, as its work has no
+ * fit its type counts as none, because the reader fails on it, and logical types must agree. That class is not used, as its work has no
  * bound, and it does not name a field inside a union.
  */
 final class AvroComparison {
@@ -34,6 +37,16 @@ final class AvroComparison {
             writer.getTypes().forEach(branch -> compare(reader, branch, path));
         } else if (reader.isUnion()) {
             union(reader, writer, path);
+        } else if (isMisread(reader.getLogicalType(), writer.getLogicalType())) {
+            findings.add(
+                    path,
+                    "LOGICAL_TYPE_MISMATCH",
+                    findings.reader() + " has logical type " + meaning(reader.getLogicalType())
+                            + ", which would misread values of logical type " + meaning(writer.getLogicalType())
+                            + " from " + findings.writer(),
+                    "keep the logical type "
+                            + meaning(findings.either(writer, reader).getLogicalType())
+                            + ", or add a field with a different name");
         } else if (reader.getType() == writer.getType()) {
             sameType(reader, writer, path);
         } else if (!isPromoted(reader.getType(), writer.getType())) {
@@ -166,6 +179,17 @@ final class AvroComparison {
         var aliases = reader.getAliases();
         findings.step(aliases.size());
         return aliases.contains(writer.getFullName());
+    }
+
+    /** Avro's readers convert nothing, so 19.99 would become 1.999, or milliseconds microseconds. */
+    private static boolean isMisread(@Nullable LogicalType reader, @Nullable LogicalType writer) {
+        return reader != null && writer != null && !meaning(reader).equals(meaning(writer));
+    }
+
+    private static String meaning(LogicalType type) {
+        return type instanceof LogicalTypes.Decimal decimal
+                ? "decimal with scale " + decimal.getScale()
+                : type.getName();
     }
 
     private static boolean isPromoted(Schema.Type reader, Schema.Type writer) {

@@ -39,7 +39,7 @@ final class AvroComparisonTest {
                 "'string'",
                 "{'type':'int','logicalType':'date'}",
                 "{'type':'bytes','logicalType':'decimal','precision':4,'scale':2}",
-                "{'type':'bytes','logicalType':'decimal','precision':5,'scale':1}",
+                "{'type':'bytes','logicalType':'decimal','precision':5,'scale':2}",
                 "{'type':'fixed','name':'F','size':2}",
                 "{'type':'fixed','name':'F','size':3}",
                 "{'type':'fixed','name':'G','size':2,'aliases':['F']}",
@@ -88,6 +88,20 @@ final class AvroComparisonTest {
                         pair);
             }
         }
+    }
+
+    @Test
+    void logicalTypeThatWouldMisreadValuesIsRejected() {
+        String price = record(
+                "{'name':'a','type':['null',{'type':'bytes','logicalType':'decimal','precision':9,'scale':%d}]}");
+        String time = record("{'name':'a','type':{'type':'%s','logicalType':'%s'}}");
+        String millis = time.formatted("int", "time-millis");
+        List<String> rejected = List.of("R.a LOGICAL_TYPE_MISMATCH");
+
+        assertEquals(rejected, reasons(price.formatted(2), price.formatted(3), Direction.BACKWARD));
+        assertEquals(rejected, reasons(price.formatted(2), price.formatted(3), Direction.FORWARD));
+        assertEquals(rejected, reasons(millis, time.formatted("long", "time-micros"), Direction.BACKWARD));
+        assertEquals(List.of(), reasons(record("{'name':'a','type':'int'}"), millis, Direction.BACKWARD));
     }
 
     @Test
