@@ -24,6 +24,7 @@ import io.gokafka.broker.feature.contract.Restores;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.feature.contract.Shortlist;
+import io.gokafka.broker.feature.contract.SourcePositions;
 import io.gokafka.broker.feature.contract.TransactionOutcomes;
 import io.gokafka.broker.feature.group.config.GroupSettings;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
@@ -118,7 +119,8 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         context.provide(ShareGroups.class, shares);
         RecoveredOffsets recovered =
                 new RecoveredOffsets(kernel.self(), kernel.metadata()::image, kernel.partitionLeaders());
-        new GroupHandlers(kernel, coordinators, kernel.topicCreation(), shares, recovered).addTo(context.requests());
+        new GroupHandlers(kernel, coordinators, kernel.topicCreation(), shares, recovered, SourcePositions.of(context))
+                .addTo(context.requests());
         context.addJob(Worker.of(
                 "recovered-offsets", RecoveredOffsets.INTERVAL, () -> recovered.storeAll(coordinators.leading())));
         RepeatedOffsets repeated = new RepeatedOffsets(kernel.hosted(), clock);

@@ -1,6 +1,7 @@
 package io.gokafka.broker.feature.group;
 
 import io.gokafka.api.TopicNames;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ClassicHeartbeat;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.DeleteGroup;
@@ -9,6 +10,7 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.GroupHeartbeat;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.JoinGroup;
 import io.gokafka.api.request.LeaveGroup;
 import io.gokafka.api.request.ListGroups;
@@ -17,12 +19,15 @@ import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.SyncGroup;
 import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.KeyListing;
+import io.gokafka.broker.feature.contract.SourcePositions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The handlers of groups: they find the group's coordinator and pass on. */
@@ -32,6 +37,7 @@ final class GroupHandlers {
     private final TopicCreation creation;
     private final ShareGroupService shares;
     private final RecoveredOffsets recovered;
+    private final SourcePositions sources;
     private final Supplier<ClusterImage> image;
     private final KeyListing<GroupCoordinator, ListGroups.Group> listing;
 
@@ -40,7 +46,9 @@ final class GroupHandlers {
             CoordinatorRuntime<GroupCoordinator> coordinators,
             TopicCreation creation,
             ShareGroupService shares,
-            RecoveredOffsets recovered) {
+            RecoveredOffsets recovered,
+            SourcePositions sources) {
+        this.sources = sources;
         this.recovered = recovered;
         this.image = kernel.metadata()::image;
         this.shares = shares;
@@ -64,12 +72,7 @@ final class GroupHandlers {
         router.add(
                 CommitOffsets.class,
                 (CommitOffsets r, RequestContext c) -> coordinator(r.group()).commit(r, c));
-        router.add(
-                FetchOffsets.class,
-                (FetchOffsets r, RequestContext c) -> coordinator(r.group())
-                        .fetch(r)
-                        .thenCompose(recovered::correct)
-                        .thenApply(offsets -> ForeignEpochs.drop(offsets, image.get())));
+        router.add(FetchOffsets.class, (FetchOffsets r, RequestContext c) -> fetch(r));
         router.add(
                 DescribeGroup.class,
                 (DescribeGroup r, RequestContext c) -> coordinator(r.group()).describe(r));
@@ -95,6 +98,25 @@ final class GroupHandlers {
         router.add(
                 LeaveGroup.class,
                 (LeaveGroup r, RequestContext c) -> coordinator(r.group()).leave(r, c));
+    }
+
+    /** A consumer takes a missing offset as the signal to reset, so it is only reported once no link is about to copy one. */
+    private CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
+        ClusterImage before = image.get();
+        return coordinator(request.group())
+                .fetch(request)
+                .thenCompose(found -> sources.confirmNone(
+                                before, GroupType.CONSUMER, request.group(), missing(request, found))
+                        .thenApply(_ -> found))
+                .thenCompose(recovered::correct)
+                .thenApply(offsets -> ForeignEpochs.drop(offsets, image.get()));
+    }
+
+    private static List<TopicPartition> missing(FetchOffsets request, FetchOffsets.Result found) {
+        return request.partitions().orElse(List.of()).stream()
+                .filter(each ->
+                        !found.offsets().containsKey(each) && !found.unstable().contains(each))
+                .toList();
     }
 
     private FindCoordinator.Result find(FindCoordinator request, RequestContext context) throws InterruptedException {

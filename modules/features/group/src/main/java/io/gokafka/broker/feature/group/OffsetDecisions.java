@@ -200,10 +200,10 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return new GroupOffsets(offsets, copied);
     }
 
-    /** Imports offsets into a group without members, or into any consumer group for a restore over its clients. The source has bounded their number, so {@code group-max-offsets} does not. */
+    /** Imports offsets into a group without members. A link may add missing ones to any consumer group, and a restore over clients replace them. The source has bounded their number, so {@code group-max-offsets} does not. */
     Outcome<Boolean> importOffsets(Group group, OffsetImport wanted, OffsetImport.Source source, long now) {
         boolean overrides = source == OffsetImport.Source.RESTORE_OVER_CLIENTS;
-        if (overrides) {
+        if (overrides || (source == OffsetImport.Source.LINK && onlyAdds(wanted, group))) {
             ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
         } else {
             checks.checkCommit(group, Optional.empty(), wanted.partitions());
@@ -225,6 +225,11 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
                     ErrorCode.GROUP_NOT_EMPTY, "the group has pending offsets in a transaction on this cluster");
         }
         return new Outcome<>(changes, true);
+    }
+
+    /** Whether an import only sets offsets that the group lacks. Its members are waiting for those; see {@code SourcePositions}. */
+    private boolean onlyAdds(OffsetImport wanted, Group group) {
+        return level.get().includes(FeatureLevel.REMOVALS) && wanted.equals(wanted.missingIn(export(group)));
     }
 
     /** Offsets of a topic that was deleted are none, whether they are removed yet or not. */

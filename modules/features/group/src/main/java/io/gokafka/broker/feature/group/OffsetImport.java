@@ -55,6 +55,13 @@ record OffsetImport(Map<TopicPartition, CommittedOffset> put, Set<TopicPartition
         return new OffsetImport(allowed, copied);
     }
 
+    /** Only the offsets of partitions in which the group has none. */
+    OffsetImport missingIn(GroupOffsets here) {
+        Map<TopicPartition, CommittedOffset> missing = new TreeMap<>(put);
+        missing.keySet().removeAll(here.offsets().keySet());
+        return new OffsetImport(missing, Set.of());
+    }
+
     private static boolean replaces(CommittedOffset wanted, TopicPartition partition, GroupOffsets here) {
         CommittedOffset present = here.offsets().get(partition);
         if (present == null) {

@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Exports and imports the offsets of consumer groups. The group's coordinator decides each imported offset again. */
@@ -161,13 +162,20 @@ final class OffsetState implements PortableState<GroupOffsets> {
         List<Finding> findings = new ArrayList<>(ahead(group, there, here, wanted));
         if (terms.isDryRun()) {
             List<TopicPartition> differing = changes.visibleChanges(here).toList();
-            findings.addAll(
-                    !differing.isEmpty() && hasMembers(group)
-                            ? busy(group, differing.stream())
-                            : Finding.aboutTopics(
-                                    Finding.Kind.DIFFERS, "Group offsets differ", group, differing.stream()));
+            boolean isBusy = !differing.isEmpty() && hasMembers(group);
+            Predicate<TopicPartition> isKept =
+                    partition -> isBusy && here.offsets().containsKey(partition);
+            findings.addAll(busy(group, differing.stream().filter(isKept)));
+            findings.addAll(Finding.aboutTopics(
+                    Finding.Kind.DIFFERS,
+                    "Group offsets differ",
+                    group,
+                    differing.stream().filter(isKept.negate())));
         } else if (!write(group, changes, terms, hasMarks)) {
-            findings.addAll(busy(group, changes.visibleChanges(here)));
+            // The members are waiting for the offsets that are missing; see SourcePositions.
+            OffsetImport missing = changes.missingIn(here);
+            Set<TopicPartition> added = write(group, missing, terms, hasMarks) ? missing.partitions() : Set.of();
+            findings.addAll(busy(group, changes.visibleChanges(here).filter(partition -> !added.contains(partition))));
         }
         return new ImportReport(wanted.put().size(), findings, changes.heapBytes(group, here));
     }

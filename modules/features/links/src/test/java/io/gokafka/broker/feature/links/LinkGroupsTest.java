@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Acks;
+import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.AlterShareOffsets;
+import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateLink;
@@ -16,6 +18,7 @@ import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeShareOffsets;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.ListConfiguredGroups;
 import io.gokafka.api.request.ListGroups;
@@ -25,6 +28,10 @@ import io.gokafka.api.request.PromoteTopics;
 import io.gokafka.api.request.ResumeLink;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.api.request.VerifyLink;
+import io.gokafka.api.security.Acl;
+import io.gokafka.api.security.Operation;
+import io.gokafka.api.security.ResourceType;
+import io.gokafka.api.source.SourceAccess;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.lifecycle.WholeBrokers;
@@ -41,6 +48,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -93,6 +101,107 @@ final class LinkGroupsTest {
             link(cluster);
             awaitOffset(cluster, "billing", 0);
         }
+    }
+
+    @Test
+    void topicsAndGroupsThatTheSourceHidesBlockTheLinkUntilItsPatternsLeaveThemOut() {
+        try (WholeBrokers cluster = new WholeBrokers(folder).startCluster(1, FAST_ROUNDS);
+                GokafkaClient client = client(cluster)) {
+            InMemorySource source = link(cluster);
+            source.showOnly(
+                    topic -> topic.startsWith(FIRST.topic()) && !topic.equals("jobs-denied"),
+                    group -> group.startsWith("team-"));
+            source.setAccess(
+                    new SourceAccess.Acls(
+                            List.of(Acl.allow("link", Operation.DESCRIBE, ResourceType.TOPIC, "jobs-denied")
+                                    .denied()),
+                            List.of()),
+                    new SourceAccess.Quotas(Map.of(), List.of()),
+                    List.of());
+            source.commit("team-billing", FIRST, CommittedOffset.of(3));
+            source.commit("other", FIRST, CommittedOffset.of(3));
+
+            LinkScope all = LinkScope.ofTopics("jobs*", "secret", "audit-*");
+            assertContains(
+                    "Affected patterns: 'audit-*', 'jobs-denied', 'secret'",
+                    cluster.retry(new CheckLink(old.contact, all)).obstacles());
+            assertContains("The source hides groups", verify(cluster).missing());
+            cluster.ask(new PromoteTopics(LINK, List.of("*"), PromoteTopics.Mode.WHEN_CAUGHT_UP));
+            Await.until(
+                    "the promotion waits",
+                    () -> client.links()
+                            .describe(LINK)
+                            .topics()
+                            .getFirst()
+                            .toString()
+                            .contains("The source hides groups"));
+
+            LinkScope team = new LinkScope(List.of(FIRST.topic()), List.of(), List.of("team-*"), false, false, 0);
+            cluster.retry(new AlterLink(LINK, Optional.empty(), Optional.of(team), OptionalLong.empty()));
+            Await.until(
+                    "the topic is promoted",
+                    () -> client.links().describe(LINK).summary().promoted() == 1);
+            assertEquals(3, offset(cluster, "team-billing"));
+        }
+    }
+
+    @Test
+    void groupsThatStartBeforeTheirPositionsAreCopiedWaitForThem() {
+        try (WholeBrokers cluster = new WholeBrokers(folder).startCluster(1, FAST_ROUNDS);
+                GokafkaClient client = client(cluster)) {
+            InMemorySource source = link(cluster);
+            cluster.ask(new PauseLink(LINK));
+            assertEquals(List.of(), verify(cluster).missing()); // ends the last round
+            source.commit("billing", FIRST, CommittedOffset.of(3));
+            source.setStartOffset("mailer", FIRST, 4);
+
+            cluster.retry(new FindCoordinator("billing"));
+            cluster.retry(new GroupHeartbeat(
+                    "billing",
+                    "ann",
+                    GroupHeartbeat.JOIN,
+                    Duration.ofMinutes(1),
+                    Optional.of(List.of(FIRST.topic())),
+                    Optional.of(List.of())));
+            assertEquals(Map.of(), cluster.retry(startOf("new")).offsets());
+            assertContains(
+                    "waiting for link 'old'",
+                    cluster.refusal(startOf("billing")).message());
+            try (QueueConsumer worker = client.queueConsumer(QueueConfig.of("mailer", FIRST.topic()))) {
+                Await.until("the worker has joined", () -> {
+                    assertEquals(List.of(), worker.receive(10, Duration.ofMillis(200)));
+                    return cluster.retry(new ListGroups()).groups().size() == 2;
+                });
+                assertEquals(List.of(), worker.receive(10, Duration.ofMillis(500)));
+
+                cluster.ask(new ResumeLink(LINK, List.of(), false));
+                awaitOffset(cluster, "billing", 3);
+                assertEquals(
+                        Set.of(FIRST),
+                        cluster.retry(startOf("billing")).offsets().keySet());
+                assertEquals(
+                        4,
+                        worker.receive(1, Duration.ofSeconds(30))
+                                .getFirst()
+                                .record()
+                                .offset());
+            }
+            assertEquals(List.of(), verify(cluster).missing());
+
+            source.fail(new SourceException.NoAnswer("gone"));
+            assertContains(
+                    "waiting for link 'old'",
+                    cluster.refusal(startOf("unknown")).message());
+            Await.until(
+                    "the wait is explained",
+                    () -> cluster.context().warnings().get().toString().contains("unknown (gone)"));
+            cluster.ask(new PromoteTopics(LINK, List.of("*"), PromoteTopics.Mode.FORCE));
+            assertEquals(Map.of(), cluster.retry(startOf("unknown")).offsets());
+        }
+    }
+
+    private static FetchOffsets startOf(String group) {
+        return new FetchOffsets(group, Optional.of(List.of(FIRST)));
     }
 
     @Test

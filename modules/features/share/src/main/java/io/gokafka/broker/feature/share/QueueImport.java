@@ -1,19 +1,43 @@
 package io.gokafka.broker.feature.share;
 
+import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.api.request.ShareState.Range;
 import io.gokafka.api.request.ShareState.Stage;
 import io.gokafka.broker.feature.contract.QueuePositions.Position;
+import io.gokafka.broker.metadata.ClusterImage;
+import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /** How a queue's position follows the position in another cluster. Pure. */
 final class QueueImport {
-    /** The term of an imported state. A leader that opens the state for a worker raises the term, and so does a reset. */
-    static final long IMPORTED_TERM = -1;
-
     private QueueImport() {}
+
+    /**
+     * The term of a state that is imported in a term of its partition. It is negative, so a leader that opens the state for a worker
+     * raises it, and so does a reset.
+     */
+    static long importedTerm(long partitionTerm) {
+        return -1 - partitionTerm;
+    }
+
+    /** Whether nobody on this cluster has used a state since its import. */
+    static boolean isImported(ShareState state) {
+        return state.term() < 0;
+    }
+
+    /** The term of the partition in which a state was last opened or imported. */
+    static long partitionTermOf(ShareState state) {
+        return isImported(state) ? importedTerm(state.term()) : state.term();
+    }
+
+    /** The partition's term for an import. 0 counts as earlier than any recovery, and is all that lower feature levels can store. */
+    static long partitionTerm(ClusterImage image, ShareState.Key key) {
+        ClusterImage.Leader leader = image.leaders().get(new ClusterImage.PartitionKey(key.topicId(), key.partition()));
+        return leader != null && image.level().includes(FeatureLevel.REMOVALS) ? leader.term() : 0;
+    }
 
     /**
      * A position for a copy that ends at an offset.
@@ -43,17 +67,18 @@ final class QueueImport {
 
     /**
      * Whether an import changes a state. An imported state follows in all ways. A state that workers or an operator have changed here only goes
-     * forward.
+     * forward. An equal position is imported again after a recovery, which shows that the lost records have been copied again.
      *
      * @param wanted empty when the other cluster has no position
      */
-    static boolean changes(Optional<Position> wanted, Optional<ShareState> present) {
+    static boolean changes(Optional<Position> wanted, Optional<ShareState> present, ClusterImage image) {
         if (present.isEmpty()) {
             return wanted.isPresent();
         }
         ShareState here = present.get();
-        if (here.term() == IMPORTED_TERM) {
-            return !wanted.equals(Optional.of(positionOf(here)));
+        if (isImported(here)) {
+            return !wanted.equals(Optional.of(positionOf(here)))
+                    || ReplicaGroup.wasLedAloneBetween(partitionTermOf(here), partitionTerm(image, here.key()));
         }
         return wanted.filter(there -> there.start() > here.startOffset() || there.start() >= here.endOffset())
                 .isPresent();

@@ -137,7 +137,9 @@ record QueueState(
         Stream.concat(wanted.keySet().stream(), here.keySet().stream())
                 .filter(partition -> terms.end(partition).isPresent()
                         && QueueImport.changes(
-                                Optional.ofNullable(wanted.get(partition)), Optional.ofNullable(here.get(partition))))
+                                Optional.ofNullable(wanted.get(partition)),
+                                Optional.ofNullable(here.get(partition)),
+                                cluster.image()))
                 .forEach(partition -> changes.put(partition, wanted.getOrDefault(partition, DELETED)));
         List<Finding> findings = new ArrayList<>(Finding.aboutTopics(
                 Finding.Kind.OWN_POSITION,
@@ -145,19 +147,27 @@ record QueueState(
                 group,
                 wanted.keySet().stream()
                         .filter(partition -> !changes.containsKey(partition)
-                                && Objects.requireNonNull(here.get(partition)).term() != QueueImport.IMPORTED_TERM)));
+                                && !QueueImport.isImported(Objects.requireNonNull(here.get(partition))))));
         boolean overrides = Restores.isOverClients(cluster.image(), terms.topicIds(changes.keySet()));
         if (!changes.isEmpty() && !overrides && hasMembers(group)) {
+            // The workers are waiting for the positions that are missing; see SourcePositions.
+            Map<TopicPartition, Position> missing = new TreeMap<>(changes);
+            missing.keySet().removeAll(here.keySet());
+            changes.keySet().removeAll(missing.keySet());
+            if (terms.isDryRun()) {
+                findings.addAll(differences(group, missing));
+            } else {
+                send(group, missing, terms, FOR_STATE);
+            }
             findings.addAll(Finding.aboutTopics(
                     Finding.Kind.OWN_POSITION,
                     "Queues with active workers on this cluster keep their own positions",
                     group,
                     changes.keySet().stream()));
         } else if (terms.isDryRun()) {
-            findings.addAll(Finding.aboutTopics(
-                    Finding.Kind.DIFFERS, "Queue positions differ", group, changes.keySet().stream()));
+            findings.addAll(differences(group, changes));
         } else if (!changes.isEmpty()) {
-            send(group, changes, terms);
+            send(group, changes, terms, FOR_GROUP);
             if (there.positions().isEmpty() && changes.keySet().equals(here.keySet())) {
                 var _ = cluster.askCoordinator(group, new DeleteGroup(group));
             }
@@ -183,7 +193,12 @@ record QueueState(
                         .isEmpty();
     }
 
-    private void send(String group, Map<TopicPartition, Position> changes, ImportTerms terms)
+    private static List<Finding> differences(String group, Map<TopicPartition, Position> changes) {
+        return Finding.aboutTopics(Finding.Kind.DIFFERS, "Queue positions differ", group, changes.keySet().stream());
+    }
+
+    /** {@code route} is {@link #FOR_GROUP} to change the positions only while the group has no members, else {@link #FOR_STATE}. */
+    private void send(String group, Map<TopicPartition, Position> changes, ImportTerms terms, int route)
             throws InterruptedException {
         List<Map<TopicPartition, Position>> pieces = new ArrayList<>();
         long room = 0;
@@ -198,10 +213,12 @@ record QueueState(
                     + 30L * change.getValue().unfinished().size();
         }
         for (Map<TopicPartition, Position> piece : pieces) {
-            byte[] data = write(new ByteWriter().number(FOR_GROUP), piece);
-            var _ = cluster.askCoordinator(
-                    group,
-                    new ImportState(kind(), group, data, terms.topicIds(piece.keySet()), terms.term(), terms.round()));
+            byte[] data = write(new ByteWriter().number(route), piece);
+            ImportState request =
+                    new ImportState(kind(), group, data, terms.topicIds(piece.keySet()), terms.term(), terms.round());
+            var _ = route == FOR_GROUP
+                    ? cluster.askCoordinator(group, request)
+                    : services.calls().askState(group, request);
         }
     }
 

@@ -61,9 +61,9 @@ final class RecoveredShares {
      */
     static List<ShareState> rewound(List<ShareState> states, Kernel kernel) throws InterruptedException {
         ClusterImage image = kernel.metadata().image();
-        Predicate<ShareState> isFromBefore = state -> state.term() > 0
-                && Optional.ofNullable(image.leaders().get(keyOf(state)))
-                        .filter(leader -> ReplicaGroup.wasLedAloneBetween(state.term(), leader.term()))
+        Predicate<ShareState> isFromBefore =
+                state -> Optional.ofNullable(image.leaders().get(keyOf(state)))
+                        .filter(leader -> precedesRecovery(state, leader.term()))
                         .isPresent();
         Set<PartitionKey> recovered =
                 states.stream().filter(isFromBefore).map(RecoveredShares::keyOf).collect(Collectors.toSet());
@@ -86,11 +86,15 @@ final class RecoveredShares {
 
     /** For a state from before a recovery. Without the entry that shows the recovery, all records of the log are new. Pure. */
     static ShareState rewound(ShareState state, List<DescribeLeaders.Recovery> recoveries) {
-        boolean isShown = recoveries.stream()
-                .anyMatch(recovery -> ReplicaGroup.wasLedAloneBetween(state.term(), recovery.term()));
+        boolean isShown = recoveries.stream().anyMatch(recovery -> precedesRecovery(state, recovery.term()));
         return (isShown ? newStart(state, recoveries) : Optional.of(0L))
                 .map(start -> new ShareState(state.key(), 0, 0, start, List.of(), 0, 0))
                 .orElse(state);
+    }
+
+    /** Whether a recovery lies between a state and a later term. A state without a term may be younger than the recovery. */
+    private static boolean precedesRecovery(ShareState state, long laterTerm) {
+        return state.term() != 0 && ReplicaGroup.wasLedAloneBetween(QueueImport.partitionTermOf(state), laterTerm);
     }
 
     private static PartitionKey keyOf(ShareState state) {
@@ -108,12 +112,10 @@ final class RecoveredShares {
         return recoveries;
     }
 
-    /** The first new record, or an earlier unfinished one. A state without a term may be younger than the recovery, and stays. Pure. */
+    /** The first new record, or an earlier unfinished one. Pure. */
     static Optional<Long> newStart(ShareState state, List<DescribeLeaders.Recovery> recoveries) {
         return recoveries.stream()
-                .filter(recovery -> state.term() > 0
-                        && ReplicaGroup.wasLedAloneBetween(state.term(), recovery.term())
-                        && state.endOffset() > recovery.offset())
+                .filter(recovery -> precedesRecovery(state, recovery.term()) && state.endOffset() > recovery.offset())
                 .findFirst()
                 .map(recovery -> state.ranges().stream()
                         .filter(range -> range.stage() == ShareState.Stage.AVAILABLE)

@@ -23,6 +23,7 @@ final class ShareCodec {
     private static final int GROUP_DELETED = 5;
     private static final int WRITTEN_WITH_LOSSES = 6;
     private static final int IMPORTED = 7;
+    private static final int IMPORTED_WITH_TERM = 8;
 
     /** The position is the stored number. */
     private static final List<Stage> STAGES = List.of(Stage.AVAILABLE, Stage.EXHAUSTED, Stage.REJECTED, Stage.FINISHED);
@@ -49,11 +50,15 @@ final class ShareCodec {
                 write(write(out, key).number(start), origin);
                 yield RESET;
             }
-            case ShareRecord.Imported(ShareState state, Origin origin) -> {
+            case ShareRecord.Imported(ShareState state, Origin origin, long partitionTerm) -> {
                 write(out, state.key()).number(state.epoch()).number(state.term());
                 write(out.number(state.endOffset()), state.ranges());
                 write(out, origin);
-                yield IMPORTED;
+                if (partitionTerm == 0) {
+                    yield IMPORTED;
+                }
+                out.number(partitionTerm);
+                yield IMPORTED_WITH_TERM;
             }
             case ShareRecord.TopicDeleted(String group, UUID topicId) -> {
                 write(out.text(group), topicId);
@@ -65,6 +70,7 @@ final class ShareCodec {
             }
         };
         FeatureLevel needs = switch (type) {
+            case IMPORTED_WITH_TERM -> FeatureLevel.REMOVALS;
             case IMPORTED -> FeatureLevel.STANDBY;
             case WRITTEN_WITH_LOSSES -> FeatureLevel.BROKER_CONFIGS;
             default -> FeatureLevel.QUEUES;
@@ -94,9 +100,11 @@ final class ShareCodec {
                         in.number(),
                         in.number()));
             case RESET -> new ShareRecord.Reset(key(in), in.number(), origin(in));
-            case IMPORTED ->
+            case IMPORTED, IMPORTED_WITH_TERM ->
                 new ShareRecord.Imported(
-                        new ShareState(key(in), in.number(), in.number(), in.number(), ranges(in), 0, 0), origin(in));
+                        new ShareState(key(in), in.number(), in.number(), in.number(), ranges(in), 0, 0),
+                        origin(in),
+                        type[0] == IMPORTED ? 0 : in.number());
             case TOPIC_DELETED -> new ShareRecord.TopicDeleted(in.text(), uuid(in));
             case GROUP_DELETED -> new ShareRecord.GroupDeleted(in.text(), in.number());
             default -> throw new IllegalArgumentException("unknown share group state record type " + type[0]);

@@ -241,9 +241,10 @@ final class ShareCoordinator implements Coordinator {
                     for (var each : wanted.entrySet()) {
                         ShareState.Key key = each.getKey();
                         Optional<ShareState> present = states.find(key).map(StoredShare::toState);
-                        if (QueueImport.changes(each.getValue(), present)) {
+                        if (QueueImport.changes(each.getValue(), present, image.get())) {
                             ShareState next = QueueImport.state(key, each.getValue(), present);
-                            records.add(new ShareRecord.Imported(next, origin(key)));
+                            records.add(new ShareRecord.Imported(
+                                    next, origin(key), QueueImport.partitionTerm(image.get(), key)));
                             added += next.ranges().size()
                                     - present.map(state -> (long) state.ranges().size())
                                             .orElse(-ShareStates.weightOfNew(key.group()));

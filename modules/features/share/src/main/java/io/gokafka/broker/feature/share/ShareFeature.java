@@ -21,6 +21,7 @@ import io.gokafka.broker.feature.contract.QueuePositions;
 import io.gokafka.broker.feature.contract.QueueUsage;
 import io.gokafka.broker.feature.contract.ShareGroups;
 import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.feature.contract.SourcePositions;
 import io.gokafka.broker.hosting.InternalTopic;
 import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.limit.StateLimit;
@@ -104,8 +105,13 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
         CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel, clock, budget);
         context.addInternalTopic(new InternalTopic(
                 ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.QUEUES, coordinators::open));
-        ShareServices services =
-                new ShareServices(kernel, settings, clock, new ShareCoordinators(kernel, coordinators), budget);
+        ShareServices services = new ShareServices(
+                kernel,
+                settings,
+                clock,
+                new ShareCoordinators(kernel, coordinators),
+                budget,
+                SourcePositions.of(context));
         FairShare fair = kernel.metadata().fairShares().of(ResourceType.GROUP).ignoringHeap();
         ShareSessions sessions = new ShareSessions(settings.maxSessions(), fair, services::configOf);
         ShareQueues queues = new ShareQueues(services, fair);

@@ -12,6 +12,7 @@ import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.limit.Holdings;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger;
@@ -152,9 +153,11 @@ final class ShareQueues {
             if (!(hosted.replica().role() instanceof Role.Leader leader)) {
                 throw new ConsensusException.NotLeader(hosted.replica().role().leader());
             }
+            ClusterImage image = services.image();
             RecoveredShares.rewind(key, hosted, services.calls());
             Optional<ShareState> state = stored(key, leader.term(), OptionalLong.empty());
             if (state.isEmpty() && latest.isPresent() && services.calls().groupExists(key.group())) {
+                services.confirmNoSourcePosition(image, key.group(), hosted.name());
                 state = stored(key, leader.term(), OptionalLong.of(firstOffset(key, hosted, latest.getAsLong())));
             }
             ShareState found = state.orElseThrow(() -> new RequestException(

@@ -27,8 +27,9 @@ sealed interface ShareRecord {
      * Replaces or deletes a state for an import. Does nothing unless the state still has the epoch and the term that the decision has seen.
      *
      * @param state has the seen epoch and term, both 0 for no state. Its end offset is -1 for a deletion
+     * @param partitionTerm shows a later leader whether a recovery has followed the import; 0 if unknown
      */
-    record Imported(ShareState state, Origin origin) implements ShareRecord {}
+    record Imported(ShareState state, Origin origin, long partitionTerm) implements ShareRecord {}
 
     /** Deletes a group's states of one topic. */
     record TopicDeleted(String group, UUID topicId) implements ShareRecord {}

@@ -1,22 +1,26 @@
 package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.memory.MemoryBudget;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareState;
 import io.gokafka.broker.coordinator.CoordinatorClock;
 import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareSettings;
+import io.gokafka.broker.feature.contract.SourcePositions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +47,7 @@ final class ShareServices {
     private final CoordinatorClock clock;
     private final ShareCoordinators calls;
     private final StateBudget stored;
+    private final SourcePositions sources;
     private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
     private final OrderingMemory ordering = new OrderingMemory(MemoryAccount.HEAP);
     private volatile int maxRanges = MAX_RANGES;
@@ -52,7 +57,9 @@ final class ShareServices {
             ShareSettings settings,
             CoordinatorClock clock,
             ShareCoordinators calls,
-            StateBudget stored) {
+            StateBudget stored,
+            SourcePositions sources) {
+        this.sources = sources;
         this.stored = stored;
         this.kernel = kernel;
         this.settings = settings;
@@ -161,6 +168,12 @@ final class ShareServices {
         Optional<BrokerId> leader =
                 kernel.directory().leader(topic.name(), partition).filter(id -> !id.equals(kernel.self()));
         throw kernel.failures().toRequestException(new ConsensusException.NotLeader(leader));
+    }
+
+    /** Blocks briefly. Throws {@code UNAVAILABLE} while a link may still copy the group's position in a partition. */
+    void confirmNoSourcePosition(ClusterImage image, String group, TopicPartition partition)
+            throws InterruptedException {
+        var _ = kernel.caller().committed(sources.confirmNone(image, GroupType.SHARE, group, List.of(partition)));
     }
 
     static RequestException unknownTopic(UUID id) {

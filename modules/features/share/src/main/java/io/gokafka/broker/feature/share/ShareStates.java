@@ -139,7 +139,8 @@ final class ShareStates implements BudgetedState {
                     addWeight(share, share.ranges() - before);
                 });
             case ShareRecord.Reset(ShareState.Key key, long start, Origin origin) -> begin(key, start, origin);
-            case ShareRecord.Imported(ShareState state, Origin origin) -> replace(state, origin);
+            case ShareRecord.Imported(ShareState state, Origin origin, long partitionTerm) ->
+                replace(state, origin, QueueImport.importedTerm(partitionTerm));
             case ShareRecord.TopicDeleted(String group, UUID topicId) ->
                 delete(group, key -> key.topicId().equals(topicId));
             case ShareRecord.GroupDeleted(String group, long version) ->
@@ -155,7 +156,7 @@ final class ShareStates implements BudgetedState {
         add(new StoredShare(new ShareState(key, counter, 0, start, dead, 0, 0), origin), counter);
     }
 
-    private void replace(ShareState next, Origin origin) {
+    private void replace(ShareState next, Origin origin, long term) {
         ShareState.Key key = next.key();
         Optional<StoredShare> present = find(key);
         boolean isAsSeen = present.map(share -> share.epoch() == next.epoch() && share.term() == next.term())
@@ -171,11 +172,7 @@ final class ShareStates implements BudgetedState {
                 present.map(share -> share.deadBefore(next.startOffset())).orElse(List.of()));
         ranges.addAll(next.ranges());
         counter++;
-        add(
-                new StoredShare(
-                        new ShareState(key, counter, QueueImport.IMPORTED_TERM, next.endOffset(), ranges, 0, 0),
-                        origin),
-                counter);
+        add(new StoredShare(new ShareState(key, counter, term, next.endOffset(), ranges, 0, 0), origin), counter);
     }
 
     private void add(StoredShare share, long version) {

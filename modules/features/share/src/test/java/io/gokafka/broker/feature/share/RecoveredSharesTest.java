@@ -37,6 +37,13 @@ final class RecoveredSharesTest {
     }
 
     @Test
+    void importedGroupGoesBackUnlessItWasImportedAfterTheRecovery() {
+        assertEquals(Optional.of(100L), newStart(QueueImport.importedTerm(3), 150));
+        assertEquals(Optional.of(100L), newStart(QueueImport.importedTerm(0), 150));
+        assertEquals(Optional.empty(), newStart(QueueImport.importedTerm(RECOVERED), 150));
+    }
+
+    @Test
     void groupStaysThatHadNoLostRecordOrHasGoneOnSince() {
         assertEquals(Optional.empty(), newStart(3, 100));
         assertEquals(Optional.empty(), newStart(RECOVERED, 150));

@@ -64,6 +64,19 @@ final class ShareStatesTest {
     }
 
     @Test
+    void anImportRemembersThePartitionsTermUntilALeaderOpensIt() {
+        ShareRecord imported = new ShareRecord.Imported(new ShareState(KEY, 0, 0, 10, List.of(), 0, 0), ORIGIN, 5);
+        assertEquals(FeatureLevel.REMOVALS, ShareCodec.encode(imported).needs());
+        replay(imported);
+        states.restore(states.image());
+        assertTrue(QueueImport.isImported(state()));
+        assertEquals(5, QueueImport.partitionTermOf(state()));
+
+        replay(new ShareRecord.Opened(KEY, 5, -1, ORIGIN));
+        assertEquals(5, state().term());
+    }
+
+    @Test
     void aLongNameCountsAsTheMemoryThatItTakes() {
         ShareState.Key key = new ShareState.Key("g".repeat(32_000), KEY.topicId(), 0);
         replay(new ShareRecord.Opened(key, 1, 10, ORIGIN));

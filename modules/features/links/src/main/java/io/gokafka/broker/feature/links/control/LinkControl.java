@@ -22,6 +22,7 @@ import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.feature.contract.LinksReport;
+import io.gokafka.broker.feature.contract.SourcePositions;
 import io.gokafka.broker.feature.links.copy.PartitionCopies;
 import io.gokafka.broker.feature.links.copy.RecordGate;
 import io.gokafka.broker.feature.links.metadata.LinksImage;
@@ -112,6 +113,9 @@ public final class LinkControl {
                 System::nanoTime,
                 context.kernel().clock(),
                 settings.get(INTERVAL));
+        EarlyGroups early = new EarlyGroups(parts);
+        SourcePositions.of(context).checkWith(early);
+        context.addWarnings(early::warnings);
         LinksJob job = new LinksJob(parts);
         Worker worker = Worker.of("links", TICK, job::run);
         kernel.metadata().onChange(image -> {
