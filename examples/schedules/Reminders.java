@@ -41,8 +41,7 @@ public final class Reminders {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", CLUSTER,
                 "group.id", "reminders",
-                "auto.offset.reset", "earliest",
-                "isolation.level", "read_committed");
+                "auto.offset.reset", "earliest");
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("mails"));
             ConsumerRecords<String, String> records;

@@ -23,7 +23,7 @@ producer.produce("mails.later", key="order-1", value=None, on_delivery=check)  #
 schedule("order-2", "remind bob", timedelta(seconds=2))  # moves
 producer.flush()
 
-consumer = Consumer({**CLUSTER, "group.id": "reminders", "auto.offset.reset": "earliest", "isolation.level": "read_committed"})
+consumer = Consumer({**CLUSTER, "group.id": "reminders", "auto.offset.reset": "earliest"})
 consumer.subscribe(["mails"])
 for record in consumer.consume(1):
     check(record.error())

@@ -7,7 +7,6 @@ import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.NullMarked;
 
-/** Kafka's consumer and share consumer read committed {@link ScheduledMails} as they arrive. {@link #close} fails if a mail came early by the test's clock. */
+/** Kafka's consumer and share consumer read {@link ScheduledMails} as they arrive, with their default isolation. {@link #close} fails if a mail came early by the test's clock. */
 @NullMarked
 final class MailReaders implements AutoCloseable {
     static final String QUEUE = "senders";
@@ -41,16 +40,15 @@ final class MailReaders implements AutoCloseable {
     }
 
     static void configureQueue(GokafkaClient client) {
-        Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed")
-                .forEach((name, value) -> client.groups()
-                        .alterSettings(
-                                QUEUE,
-                                List.of(new AlterTopicConfig.Change(
-                                        name, AlterTopicConfig.Operation.SET, Optional.of(value)))));
+        client.groups()
+                .alterSettings(
+                        QUEUE,
+                        List.of(new AlterTopicConfig.Change(
+                                "share.auto.offset.reset", AlterTopicConfig.Operation.SET, Optional.of("earliest"))));
     }
 
     private void consume(Kafka kafka) {
-        try (var consumer = kafka.consumer("isolation.level", "read_committed")) {
+        try (var consumer = kafka.consumer()) {
             consumer.assign(IntStream.range(0, ScheduledMails.PARTITIONS)
                     .mapToObj(partition -> new TopicPartition(ScheduledMails.TARGET, partition))
                     .toList());

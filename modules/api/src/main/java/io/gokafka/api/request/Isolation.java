@@ -2,7 +2,10 @@ package io.gokafka.api.request;
 
 /** Which records of transactions a reader gets. Records without a transaction are read in both cases as soon as they are committed by the replicas. */
 public enum Isolation {
-    /** All records up to the high watermark, also those of transactions that are open or were aborted. */
+    /**
+     * All records up to the high watermark, also those of transactions that are open or were aborted. In the target of a schedule topic, the
+     * broker omits those, so that each scheduled record is read once.
+     */
     READ_UNCOMMITTED,
     /**
      * Records up to the last stable offset, which is the first offset of the oldest open transaction, or the high watermark. The answer names

@@ -10,6 +10,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.read.CommittedSlice;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.tier.TieredReads;
 import java.util.ArrayList;
@@ -157,9 +158,13 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
             failures.checkServes(partition.replica(), wanted, request.anyReplica());
             PartitionReader reader = partition.reader();
             long startOffset = reader.logStartOffset();
-            LogSlice slice = mayRead && !downloads.skips(reader, wanted.offset(), request.isolation())
-                    ? partition.fetch(wanted.offset(), maxBytes, request.isolation())
+            Isolation isolation = lookup.isolation(wanted.topic(), request.isolation());
+            LogSlice slice = mayRead && !downloads.skips(reader, wanted.offset(), isolation)
+                    ? partition.fetch(wanted.offset(), maxBytes, isolation)
                     : LogSlice.EMPTY;
+            if (isolation != request.isolation()) {
+                slice = withoutAborted(reader, wanted.offset(), slice);
+            }
             return new Fetch.PartitionResult(
                     wanted.topic(),
                     wanted.partition(),
@@ -174,6 +179,15 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
             Failure failure = failures.toRequestException(e).failure();
             return new Fetch.PartitionResult(
                     wanted.topic(), wanted.partition(), Optional.of(failure), -1, -1, LogSlice.EMPTY);
+        }
+    }
+
+    private static LogSlice withoutAborted(PartitionReader reader, long offset, LogSlice records) {
+        try {
+            return CommittedSlice.of(records, reader.aborted(offset, records));
+        } catch (RuntimeException e) {
+            records.close();
+            throw e;
         }
     }
 

@@ -4,6 +4,7 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.hosting.HostedPartitions;
@@ -35,6 +36,7 @@ final class TopicLookup {
     private final Failures failures;
     private final boolean autoCreate;
     private final LeaderChangeWait leaderChange;
+    private final ScheduleTargets scheduleTargets = new ScheduleTargets();
 
     TopicLookup(
             ClusterMetadata metadata,
@@ -126,6 +128,11 @@ final class TopicLookup {
         if (found.isPresent()) {
             leaderChange.awaitSuccessor(key.orElseThrow(), found.get().replica());
         }
+    }
+
+    /** See {@link ScheduleTargets#isolation}. */
+    Isolation isolation(String topic, Isolation requested) {
+        return scheduleTargets.isolation(metadata.image(), topic, requested);
     }
 
     UsedOffsets usedOffsets() {

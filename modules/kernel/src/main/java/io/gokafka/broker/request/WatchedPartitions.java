@@ -86,9 +86,8 @@ final class WatchedPartitions implements FetchWatch {
     }
 
     /** Whether a tiered read finds its records in memory. A failed download returns false, so the fetch waits and the client does not retry at once. */
-    private boolean isDownloaded(TopicPartition name, PartitionReader reader, long offset, Fetch request) {
-        PartitionReader.Download download =
-                reader.download(offset, request.isolation(), TieredReads.Need.after(loading.size()));
+    private boolean isDownloaded(TopicPartition name, PartitionReader reader, long offset, Isolation isolation) {
+        PartitionReader.Download download = reader.download(offset, isolation, TieredReads.Need.after(loading.size()));
         if (download == PartitionReader.Download.RUNNING) {
             loading.add(name);
         }
@@ -103,17 +102,19 @@ final class WatchedPartitions implements FetchWatch {
             Fetch.Partition from = Objects.requireNonNull(wanted.get(name));
             try {
                 HostedPartition partition = lookup.partition(name.topic(), name.partition());
-                FetchWait.Mark mark = wait.watch(name, partition, from.offset(), request.isolation());
+                Isolation isolation = lookup.isolation(name.topic(), request.isolation());
+                FetchWait.Mark mark = wait.watch(name, partition, from.offset(), isolation);
                 failures.checkServes(partition.replica(), from, request.anyReplica());
                 if (partition.reader().seemsOutOfRange(from.offset())) {
                     missing = 0;
                 } else if (from.offset() >= mark.highWatermark()) {
                     each.remove();
                 } else if (from.offset() < mark.end() && partition.reader().isTiered(from.offset())) {
-                    missing =
-                            missing > 0 && isDownloaded(name, partition.reader(), from.offset(), request) ? 0 : missing;
+                    missing = missing > 0 && isDownloaded(name, partition.reader(), from.offset(), isolation)
+                            ? 0
+                            : missing;
                 } else if (missing > 0) {
-                    missing -= bytes(partition.reader(), from, request.isolation(), mark, missing);
+                    missing -= bytes(partition.reader(), from, isolation, mark, missing);
                 }
             } catch (RuntimeException e) {
                 missing = 0; // respond immediately; the fetch itself reports the error

@@ -62,6 +62,14 @@ public final class SliceHeaders implements Iterator<BatchHeader> {
         }
     }
 
+    /** A copy of the header that {@link #next} returned last, for the fields that {@link BatchHeader} lacks. */
+    RecordBatch lastWithoutRecords() {
+        ByteBuffer copy = ByteBuffer.allocate(RecordBatch.HEADER_SIZE)
+                .put(0, window, position - lastSize - windowStart, RecordBatch.HEADER_SIZE);
+        return RecordBatch.at(copy.putInt(
+                RecordBatch.SIZE_PREFIX - Integer.BYTES, RecordBatch.HEADER_SIZE - RecordBatch.SIZE_PREFIX));
+    }
+
     private void checkRoom(int bytes) {
         if (bytes > slice.size() - position) {
             throw new InvalidBatchException("the data ends in the middle of a batch");

@@ -36,6 +36,26 @@ public record ShareGroupConfig(
         Optional<String> deadLetterTopic,
         boolean deadLetterCopiesRecord,
         boolean isOrderedByKey) {
+    /** The same settings with another isolation level. */
+    public ShareGroupConfig withIsolation(Isolation level) {
+        return level == isolation
+                ? this
+                : new ShareGroupConfig(
+                        sessionTimeout,
+                        heartbeatInterval,
+                        recordLockDuration,
+                        deliveryCountLimit,
+                        maxRecordLocks,
+                        autoOffsetReset,
+                        level,
+                        renewEnabled,
+                        retryBackoff,
+                        maxRetryBackoff,
+                        deadLetterTopic,
+                        deadLetterCopiesRecord,
+                        isOrderedByKey);
+    }
+
     /** Where a group starts in a partition without stored state. */
     public sealed interface OffsetReset {
         /** At the start of the log. */

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.CancelSchedule;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.EndTransaction;
 import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Fetch;
+import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.schedule.index.IndexBudget;
@@ -19,6 +22,8 @@ import io.gokafka.broker.feature.schedule.index.WaitingRecords;
 import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.tck.consensus.Await;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -129,6 +135,42 @@ final class ScheduleDeliveryTest extends ScheduleFixture {
         Await.until("the record is in doubt", () -> list().problem().contains("blocked by an open transaction"));
         hidesTheCommit.accept(true);
         assertDelivered("once");
+    }
+
+    @Test
+    void aConsumerOfUncommittedRecordsGetsAnAbortedDeliveryOnlyOnce() {
+        createBoth(PAUSED);
+        send(at(PAST, "a", "once"));
+        List<String> whileOpen = new CopyOnWriteArrayList<>();
+        before(request -> isDeliveryTo(target, request), delivery -> {
+            ask(delivery);
+            whileOpen.addAll(consumed(Isolation.READ_UNCOMMITTED));
+            throw new RequestException(ErrorCode.INTERNAL, "the broker crashes before the commit");
+        });
+        resume();
+
+        Await.until("the second attempt", () -> values().size() == 2);
+        assertDelivered("once", "once");
+        Await.until("the commit", () -> consumed(Isolation.READ_UNCOMMITTED).contains("last"));
+        assertEquals(List.of(), whileOpen);
+        assertEquals(List.of("once", "last"), consumed(Isolation.READ_UNCOMMITTED));
+        assertEquals(List.of("once", "once", "last"), consumed(Isolation.READ_DELAYED), "a link copies every byte");
+    }
+
+    private List<String> consumed(Isolation isolation) {
+        List<Fetch.Partition> all = List.of(new Fetch.Partition(target, 0, 0, 1 << 20));
+        try (Fetch.Result result = ask(new Fetch(all, 0, 1 << 20, Duration.ZERO, false, isolation))) {
+            List<String> values = new ArrayList<>();
+            ByteBuffer bytes = result.partitions().getFirst().records().toBuffer();
+            while (bytes.hasRemaining()) {
+                RecordBatch batch = RecordBatch.at(bytes);
+                bytes.position(bytes.position() + batch.sizeInBytes());
+                if (!batch.isControl()) {
+                    batch.records().forEach(record -> values.add(String.valueOf(record.valueText())));
+                }
+            }
+            return values;
+        }
     }
 
     @Test

@@ -66,7 +66,7 @@ final class ShareQueue {
         this.term = state.term();
         this.hosted = hosted;
         this.writer = writer;
-        this.config = services.configOf(key.group());
+        this.config = services.configOf(key.group(), hosted.name());
         this.configAtLoad = config.get();
         this.dispatcher = configAtLoad.isOrderedByKey()
                 ? new KeyDispatcher(services, hosted, state, configAtLoad.isolation(), this::now)

@@ -18,6 +18,7 @@ import io.gokafka.broker.feature.contract.SourcePositions;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.request.Kernel;
+import io.gokafka.broker.request.ScheduleTargets;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
@@ -50,6 +51,7 @@ final class ShareServices {
     private final SourcePositions sources;
     private final MemoryBudget reads = MemoryAccount.HEAP.pooled("share-fetches", MemoryAccount.HEAP.partOfHeap(16));
     private final OrderingMemory ordering = new OrderingMemory(MemoryAccount.HEAP);
+    private final ScheduleTargets targets = new ScheduleTargets();
     private volatile int maxRanges = MAX_RANGES;
 
     ShareServices(
@@ -147,6 +149,15 @@ final class ShareServices {
                 last.set(parsed);
             }
             return parsed.config();
+        };
+    }
+
+    /** The same for one partition, whose topic may require a stricter isolation. */
+    Supplier<ShareGroupConfig> configOf(String group, TopicPartition partition) {
+        Supplier<ShareGroupConfig> ofGroup = configOf(group);
+        return () -> {
+            ShareGroupConfig config = ofGroup.get();
+            return config.withIsolation(targets.isolation(image(), partition.topic(), config.isolation()));
         };
     }
 

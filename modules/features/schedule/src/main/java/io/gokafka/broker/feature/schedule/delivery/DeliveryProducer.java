@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 /**
  * The transactional producer of one partition's leader. Each transaction has its own epoch (KIP-890).
  *
- * <p>A request is repeated through a change of leaders, because readers of uncommitted records would see the records of an aborted delivery twice.
+ * <p>A request is repeated through a change of leaders, which costs less than aborting the delivery and starting again.
  *
  * <p>Threading: for one thread; blocks. Errors: {@link RequestException}, after which the caller aborts.
  */

@@ -103,7 +103,7 @@ public final class Schedulers {
         return List.copyOf(running.values());
     }
 
-    /** Lets the running deliveries commit, so that a restart shows no repeated record to readers of uncommitted records. */
+    /** Lets the running deliveries commit, so that a restart leaves no open transaction that holds back the target's consumers. */
     public void finish() {
         List<Running> last = startNoMore();
         last.forEach(each -> each.scheduler().stop());
