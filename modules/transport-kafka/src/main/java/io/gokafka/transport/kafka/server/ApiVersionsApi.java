@@ -88,6 +88,9 @@ final class ApiVersionsApi extends AbstractApi<ApiVersionsRequestData> {
                 && identity.get()
                         .filter(self -> !self.equals(new TopicDirectory.Owner(request.clusterId(), request.nodeId())))
                         .isPresent()) {
+            // The Java client then drops its broker connections, but keeps the one to its coordinator and waits on it
+            // forever.
+            call.hangUp().run();
             return refusal(Errors.REBOOTSTRAP_REQUIRED);
         }
         ApiVersionsResponseData answer = new ApiVersionsResponseData().setApiKeys(versions.duplicate());

@@ -78,6 +78,7 @@ class ApiVersionsApiTest {
         assertEquals(
                 expected.code(),
                 Wire.call(ApiVersionsResponseData.class, api, request, 5).errorCode());
+        assertEquals(expected == Errors.REBOOTSTRAP_REQUIRED, Wire.hangsUp(api, request, 5));
     }
 
     @Test
