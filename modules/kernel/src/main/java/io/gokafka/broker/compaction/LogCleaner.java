@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class LogCleaner {
     private static final int READ_BYTES = 1 << 20;
 
-    /** Matches the number of producers that a partition remembers. */
-    private static final int MAX_PRODUCERS = 10_000;
+    /** Matches the number of producers that {@code ProducerBudget} admits to a partition. */
+    private static final int MAX_PRODUCERS =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 4_000, 10_000, Integer.MAX_VALUE);
 
     private final PartitionLog log;
     private final KeyHash hash;

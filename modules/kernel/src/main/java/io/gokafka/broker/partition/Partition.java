@@ -135,6 +135,7 @@ public final class Partition implements HostedPartition, TopicLog {
                             store, new ObservedLog(new RollingLog(store.log(), config.effectiveLog()), tracker)),
                     services.freeSpace());
             replica.setUnsaved(tracker.unsaved());
+            tracker.setLiveWhen(replica::hasCaughtUp);
             LogPins pins = new LogPins(services.freeSpace());
             made[0] = new Observation(replica, tracker, new LogTrim(replica, tracker, pins), pins);
             return made[0];

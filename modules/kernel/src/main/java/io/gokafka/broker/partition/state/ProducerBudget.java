@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
  *   <li>At 50% of the limit, idle producers start to expire early.
  *   <li>Once a topic's team exceeds its {@link FairShare}, leaders reject new producers. Another 25% of the limit is reserved for
  *       established producers and for partitions with few producers.
+ *   <li>A partition with a quarter of the limit rejects new producers in the same way, which bounds the size of its snapshots.
  *   <li>Followers and log replay cannot reject a batch. Above 125% of the limit, the largest tables of the largest teams evict their least
  *       recently active producers.
  * </ul>
@@ -84,10 +86,16 @@ public final class ProducerBudget {
 
     /** Whether a batch with a producer id may be appended to a partition of a topic. Cheap for a producer that the table has. */
     boolean admits(RecordBatch batch, ProducerTable table, String topic) {
-        return table.has(batch.producerId())
-                || shortage(topic)
-                        .map(shortage -> fitsReserve(batch, table, shortage))
-                        .orElse(true);
+        if (table.has(batch.producerId())) {
+            return true;
+        }
+        if (table.size() >= Math.max(max / 4, ProducerTable.USUAL_PRODUCERS)
+                && !ProducerTable.isOfEstablishedProducer(batch)) {
+            return false;
+        }
+        return shortage(topic)
+                .map(shortage -> fitsReserve(batch, table, shortage))
+                .orElse(true);
     }
 
     private boolean fitsReserve(RecordBatch batch, ProducerTable table, Shortage shortage) {
@@ -124,9 +132,13 @@ public final class ProducerBudget {
         return retrying.get() < max / 4;
     }
 
-    /** Makes room after a table may have grown; cheap below seven eighths of the limit. The caller must not hold any table's lock. */
-    void enforce(ProducerTable grown) {
-        if (producers.total() >= max - max / 8) {
+    /**
+     * Makes room after a table may have grown; cheap below seven eighths of the limit. The caller must not hold any table's lock.
+     *
+     * @param isLive whether the table's replica has caught up, so that a batch's arrival shows that its producer is active
+     */
+    void enforce(ProducerTable grown, BooleanSupplier isLive) {
+        if (producers.total() >= max - max / 8 && !isLive.getAsBoolean()) {
             grown.forgetOutdated();
         }
         if (isOverfull()) {

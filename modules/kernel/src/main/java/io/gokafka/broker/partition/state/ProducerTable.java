@@ -21,15 +21,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotent producers of a log, derived from its batches. A producer expires after a long idle period, and the least recently active
- * is evicted when there are more than {@link #MAX_PRODUCERS}. Neither happens to a producer with an open transaction. Replicas may forget
- * different producers; {@code SequenceGaps} handles batches from a forgotten one.
+ * The idempotent producers of a log, derived from its batches. A producer expires after a long idle period, or after a short one in a table
+ * of more than {@link #USUAL_PRODUCERS}. Neither happens to a producer with an open transaction. The {@link ProducerBudget} bounds the
+ * number of recent producers. Replicas may forget different producers; {@code SequenceGaps} handles batches from a forgotten one.
  *
  * <p>Threading: safe for use by several threads.
  */
 public final class ProducerTable {
-    /** The maximum number of producers that a partition remembers. */
-    public static final int MAX_PRODUCERS = 10_000;
+    /** Beyond this many, a partition remembers only the producers that may still retry. */
+    public static final int USUAL_PRODUCERS = 10_000;
 
     /** By producer ID, least recently active first. */
     private LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>();
@@ -95,8 +95,18 @@ public final class ProducerTable {
         }
         producers.put(batch.producerId(), after(before, batch, now));
         sizeChanged();
-        if (producers.size() > MAX_PRODUCERS) {
-            shrinkTo(producers.size() - 1);
+        forgetSurplus(now);
+    }
+
+    /** Evicts producers beyond {@link #USUAL_PRODUCERS} once they can no longer retry. Spares a tenth for those with several batches. */
+    synchronized void forgetSurplus(long now) {
+        if (producers.size() > USUAL_PRODUCERS) {
+            long before = now - ProducerBudget.SHORT_EXPIRATION.toMillis();
+            forget(
+                    producer -> producer.lastSeen() < before,
+                    producers.size() - USUAL_PRODUCERS,
+                    USUAL_PRODUCERS / 10,
+                    (_, _) -> {});
         }
     }
 
@@ -147,7 +157,7 @@ public final class ProducerTable {
     /**
      * Evicts short-lived producers whose records are more than {@link ProducerBudget#SHORT_EXPIRATION} older than the latest batch. A
      * replica that replays a long log sees all producers at once, so only record timestamps reveal their age. Clients choose those
-     * timestamps, so this rule only applies when the budget is nearly exhausted.
+     * timestamps, so this rule only applies while the replica is catching up and the budget is nearly exhausted.
      */
     synchronized void forgetOutdated() {
         if (producers.size() > ProducerBudget.FEW_PRODUCERS) {

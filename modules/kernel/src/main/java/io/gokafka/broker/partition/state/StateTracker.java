@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,8 @@ public final class StateTracker implements ObservedLog.Observer, ReplicaListener
     private long commitIndex;
 
     private @Nullable Runnable afterNextAppend;
+
+    private volatile BooleanSupplier isLive = () -> false;
 
     /** Set by a truncation, a log reset or an installed snapshot. {@link #state} is then out of date until the next rebuild. */
     private boolean stale;
@@ -189,9 +192,14 @@ public final class StateTracker implements ObservedLog.Observer, ReplicaListener
         return batch.producerId() == RecordBatch.NO_PRODUCER_ID || budget.hasRoomForProducer(batch, producers());
     }
 
+    /** Sets the test for whether the replica has caught up, so that its appends are new batches rather than history. It must not block. */
+    public void setLiveWhen(BooleanSupplier hasCaughtUp) {
+        isLive = hasCaughtUp;
+    }
+
     private void countTables() {
         budget.setAborted(state.transactions().abortedCount());
-        budget.producers().enforce(state.producers());
+        budget.producers().enforce(state.producers(), isLive);
     }
 
     /** Up to where the log is to be compacted. */
@@ -301,6 +309,7 @@ public final class StateTracker implements ObservedLog.Observer, ReplicaListener
             producers().seenBy(Math.max(now, clock.millis()));
         }
         producers().forgetSilentSince(now - silence.toMillis());
+        producers().forgetSurplus(now);
         producers().limitExpired(budget.producers().expiredPerTable());
         countTables();
         if (schedule.isOutdatedBy(state.producers())) {

@@ -18,7 +18,7 @@ public final class RefusedBatches {
     private static final long GIVEN_UP_MILLIS = 300_000;
 
     /** Beyond this many producers, the least recently active is evicted, and its attempt count starts over. */
-    private static final int MAX_BATCHES = ProducerTable.MAX_PRODUCERS;
+    private static final int MAX_BATCHES = ProducerTable.USUAL_PRODUCERS;
 
     /**
      * The retry history of a batch whose producer has had batches rejected.

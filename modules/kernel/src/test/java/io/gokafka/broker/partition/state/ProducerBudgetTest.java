@@ -12,6 +12,7 @@ import io.gokafka.api.storage.Snapshot;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.fake.TwoTeams;
+import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.partition.replica.Background;
 import io.gokafka.broker.partition.write.RefusedBatches;
 import io.gokafka.tck.consensus.Await;
@@ -109,6 +110,35 @@ final class ProducerBudgetTest {
     }
 
     @Test
+    void oldTimestampsCostNoProducerOfAReplicaThatHasCaughtUp() {
+        ProducerTable table = new ProducerTable(new TransactionTable());
+        budget.add(table, "shop.events");
+        for (int i = 0; i < 900; i++) {
+            table.onAppend(TestBatches.keyedBy(i, 0, i < 600 ? NOW - DAY : NOW, "k=v"), NOW);
+            budget.enforce(table, () -> true);
+        }
+        assertEquals(900, table.size());
+    }
+
+    @Test
+    void aFullPartitionMakesNewProducersWaitInsteadOfForgettingRecentOnes() {
+        ProducerBudget large = new ProducerBudget(48_000, FairShare.NONE);
+        ProducerTable table = new ProducerTable(new TransactionTable());
+        large.add(table, "shop.events");
+        for (int i = 0; i < 12_000; i++) {
+            RecordBatch first = TestBatches.by(i, 0, "once");
+            assertTrue(large.admits(first, table, "shop.events"));
+            table.onAppend(first, NOW);
+        }
+        RecordBatch newcomer = TestBatches.by(12_000, 0, "new");
+        assertFalse(large.admits(newcomer, table, "shop.events"));
+        assertTrue(table.has(0));
+
+        table.forgetSurplus(NOW + ProducerBudget.SHORT_EXPIRATION.toMillis() + 1);
+        assertTrue(large.admits(newcomer, table, "shop.events"));
+    }
+
+    @Test
     void aTimeFromTheFutureKeepsNoProducerFromExpiring() {
         StateTracker tracker = replay(logOf(3, i -> i == 0 ? NOW + 365 * DAY : NOW));
         tracker.forgetSilent(NOW, Duration.ofDays(1));
@@ -139,10 +169,12 @@ final class ProducerBudgetTest {
         ProducerTable table = new ProducerTable(new TransactionTable());
         table.onAppend(TestBatches.by(0, 0, "a"), NOW);
         table.onAppend(TestBatches.by(0, 1, "b"), NOW);
-        for (int i = 1; i < 2 * ProducerTable.MAX_PRODUCERS; i++) {
+        for (int i = 1; i < 2 * ProducerTable.USUAL_PRODUCERS; i++) {
             table.onAppend(TestBatches.by(i, 0, "once"), NOW);
         }
-        assertEquals(ProducerTable.MAX_PRODUCERS, table.size());
+        assertEquals(2 * ProducerTable.USUAL_PRODUCERS, table.size(), "all of them may still retry");
+        table.forgetSurplus(NOW + ProducerBudget.SHORT_EXPIRATION.toMillis() + 1);
+        assertEquals(ProducerTable.USUAL_PRODUCERS, table.size());
         assertTrue(table.get(0).isPresent());
     }
 

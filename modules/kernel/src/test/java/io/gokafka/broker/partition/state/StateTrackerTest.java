@@ -180,14 +180,15 @@ final class StateTrackerTest {
     }
 
     @Test
-    void theTableIsBoundedAndForgetsWhoWasSilentLongest() {
+    void aLargeTableForgetsWhoWasSilentLongest() {
         ProducerTable table = new ProducerTable(new TransactionTable());
-        for (long producer = 0; producer < ProducerTable.MAX_PRODUCERS; producer++) {
+        for (long producer = 0; producer < ProducerTable.USUAL_PRODUCERS; producer++) {
             table.onAppend(by(producer, 0, "a"), 1);
         }
         table.onAppend(by(0, 1, "b"), 1);
-        table.onAppend(by(ProducerTable.MAX_PRODUCERS, 0, "one more"), 1);
-        assertEquals(ProducerTable.MAX_PRODUCERS, table.size());
+        table.onAppend(
+                by(ProducerTable.USUAL_PRODUCERS, 0, "one more"), 2 + ProducerBudget.SHORT_EXPIRATION.toMillis());
+        assertEquals(ProducerTable.USUAL_PRODUCERS, table.size());
         assertTrue(table.get(0).isPresent());
         assertTrue(table.get(1).isEmpty());
     }

@@ -14,6 +14,7 @@ import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.broker.fake.TestBatches;
+import io.gokafka.broker.partition.state.ProducerBudget;
 import io.gokafka.broker.partition.state.ProducerTable;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
@@ -161,14 +162,24 @@ final class SequenceGapsTest {
     }
 
     @Test
-    void aProducerThatIsForgottenSoonAfterItsFirstBatchGoesOn() {
+    void aProducerThatIsForgottenAfterItsFirstBatchGoesOn() {
         refuseForLackOfSpace(by(7, 0, "a"));
         world.produced(by(7, 0, "a"));
-        for (int other = 0; other < ProducerTable.MAX_PRODUCERS; other++) {
+        world.advance(ProducerBudget.SHORT_EXPIRATION.plusSeconds(1));
+        for (int other = 0; other < ProducerTable.USUAL_PRODUCERS; other++) {
             world.group().receive(by(100 + other, 0, "x"));
         }
         retryUntilDecided(by(7, 1, "b"));
-        assertEquals(1 + ProducerTable.MAX_PRODUCERS, world.produced(by(7, 1, "b")));
+        assertEquals(1 + ProducerTable.USUAL_PRODUCERS, world.produced(by(7, 1, "b")));
+    }
+
+    @Test
+    void aRetryIsRecognizedHoweverManyProducersCameBetween() {
+        world.produced(by(7, 0, "a"));
+        for (int other = 0; other < 2 * ProducerTable.USUAL_PRODUCERS; other++) {
+            world.group().receive(by(100 + other, 0, "x"));
+        }
+        assertEquals(0, world.produced(by(7, 0, "a")));
     }
 
     /** In Kafka's first transaction protocol, sequence numbers go on from one transaction to the next. */
