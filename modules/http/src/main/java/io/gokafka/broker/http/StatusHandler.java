@@ -32,7 +32,6 @@ public final class StatusHandler implements HttpHandler {
         return switch (request.path()) {
             case "/health/live" -> Optional.of(request.isGet() ? HttpAnswer.ok("ok\n") : HttpAnswer.onlyGet());
             case "/health/ready" -> Optional.of(request.isGet() ? ready(request) : HttpAnswer.onlyGet());
-            case "/health/in-sync" -> Optional.of(request.isGet() ? inSync(request) : HttpAnswer.onlyGet());
             default -> Optional.empty();
         };
     }
@@ -49,7 +48,7 @@ public final class StatusHandler implements HttpHandler {
     }
 
     /** The names of partitions follow the same rule as in {@link #ready}. */
-    private HttpAnswer inSync(HttpRequest request) {
+    private HttpAnswer inSync(HttpRequest request) throws InterruptedException {
         String tolerated = request.parameters().get("tolerate");
         if (tolerated != null && !tolerated.equals("full-majority")) {
             return HttpAnswer.error(400, "invalid value for parameter 'tolerate'; only full-majority is allowed");
@@ -57,8 +56,7 @@ public final class StatusHandler implements HttpHandler {
         if (source.readiness() instanceof Readiness.NotReady(String reason)) {
             return HttpAnswer.error(503, reason);
         }
-        List<String> behind =
-                tolerated == null ? source.replicasNotInSync() : source.replicasNotInSyncToleratingFullMajority();
+        List<String> behind = source.replicasNotInSync(tolerated != null);
         if (behind.isEmpty()) {
             return HttpAnswer.ok("ok\n");
         }
@@ -73,6 +71,9 @@ public final class StatusHandler implements HttpHandler {
 
     @Override
     public HttpAnswer answer(HttpRequest request) throws InterruptedException {
+        if (request.path().equals("/health/in-sync")) {
+            return request.isGet() ? inSync(request) : HttpAnswer.onlyGet();
+        }
         if (request.path().equals("/cluster")) {
             return request.isGet() ? cluster(request) : HttpAnswer.onlyGet();
         }

@@ -8,24 +8,23 @@ import java.util.Optional;
 /**
  * What the status server tells of its broker.
  *
- * <p><b>Threading.</b> Called by several threads at a time, from the start of the server to its close. <b>What it may not do.</b>
- * Wait: a probe that gets no answer in time restarts the broker. It says what it knows at the moment.
+ * <p><b>Threading.</b> Called by several threads at a time, from the start of the server to its close. A method must not wait
+ * unless it says so, because a probe that gets no response in time restarts the broker.
  */
 public interface StatusSource {
     /** Whether the broker serves requests. */
     Readiness readiness();
 
-    /** One line for each replica of this broker that is not in sync, with the reason. Only asked of a broker that is ready. */
-    default List<String> replicasNotInSync() {
-        return List.of();
-    }
-
     /**
-     * As {@link #replicasNotInSync}, but a full disk does not count while each partition of this broker has too many full disks to accept
-     * records. A restart of another broker then stops no producer of those partitions.
+     * One line for each replica of this broker that is not in sync, with the reason. Only asked of a broker that is ready. Waits up to a few
+     * seconds, because an empty list must have been confirmed by the other brokers during this call.
+     *
+     * @param toleratesFullMajority whether to ignore a full disk while each partition of this broker has too many full disks to accept
+     *     records. A restart of another broker then stops no producer of those partitions
+     * @throws RequestException {@code UNAVAILABLE} if there is no confirmation in time
      */
-    default List<String> replicasNotInSyncToleratingFullMajority() {
-        return replicasNotInSync();
+    default List<String> replicasNotInSync(boolean toleratesFullMajority) throws InterruptedException {
+        return List.of();
     }
 
     /** The cluster as this broker knows it. */
@@ -37,7 +36,7 @@ public interface StatusSource {
     }
 
     /**
-     * Answers any other path; empty when there is nothing. Unlike the methods above, it may wait.
+     * Answers any other path; empty when there is nothing. It may wait.
      *
      * @throws RequestException when the request is refused
      */

@@ -104,6 +104,7 @@ final class BrokerCore implements AutoCloseable {
         KernelServices kernel = KernelServices.of(
                 version, cluster, peers, transfers, disk.space(), base.security(), base.router(), base.clock());
         parts.add("leader reports", kernel.reports());
+        base.status().checkSyncWith(new InSyncCheck(kernel));
         registration.contactMembers(kernel);
         addHandlers(kernel, limits);
         FeatureContext installed = featureContext(kernel, registration);

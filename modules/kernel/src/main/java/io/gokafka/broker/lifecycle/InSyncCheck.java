@@ -2,6 +2,9 @@ package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.BrokerReport.DiskState;
+import io.gokafka.api.request.DescribeReplicas;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.hosting.Absence;
 import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.hosting.ReplicaReports;
@@ -10,12 +13,22 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.MetadataBarrier;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -24,50 +37,102 @@ import java.util.stream.Stream;
  * <p>A replica has to prove that it has caught up. The leaders' reports alone are not enough, because a leader only reports a slow replica
  * after ten seconds.
  *
- * <p>Threading: thread-safe; never waits for I/O.
+ * <p>What a broker knows is outdated after a pause or a network partition, and its own clocks need not show that. So before it reports being
+ * in sync, it catches up with the metadata leader and asks its partitions' leaders, each time anew.
+ *
+ * <p>Threading: thread-safe; {@link #probe} blocks.
  */
 final class InSyncCheck {
-    /** How long a result is cached. Probes are unauthenticated, and a check visits every partition. */
-    private static final Duration REUSE = Duration.ofMillis(250);
+    private static final System.Logger LOG = System.getLogger(InSyncCheck.class.getName());
+
+    /** The pause between two checks. Probes are unauthenticated, and a check visits every partition. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    /** Shorter than the probe timeouts of the Helm chart and of {@code compose.yaml}. */
+    private static final Duration TIMEOUT = Duration.ofMillis(2_500);
+
+    /**
+     * The outcome of a check.
+     *
+     * @param notInSync one line for each out-of-sync replica, with the reason
+     * @param hasOnlyFullPartitions whether this broker's disk is full, and full disks prevent all its partitions from accepting records
+     */
+    record Result(List<String> notInSync, boolean hasOnlyFullPartitions) {}
 
     private final BrokerId self;
     private final ClusterMetadata metadata;
     private final HostedPartitions hosted;
     private final ClusterDirectory directory;
+    private final MetadataBarrier barrier;
+    private final Peers peers;
+    private final SharedRuns<Result> checks = new SharedRuns<>(this::check, PAUSE);
 
-    // Guarded by this.
-    private List<String> last = List.of();
-    private boolean hasOnlyFullPartitions;
-    private long validUntil = System.nanoTime();
-
-    InSyncCheck(BrokerId self, ClusterMetadata metadata, HostedPartitions hosted, ClusterDirectory directory) {
-        this.self = self;
-        this.metadata = metadata;
-        this.hosted = hosted;
-        this.directory = directory;
+    InSyncCheck(KernelServices kernel) {
+        this.self = kernel.self();
+        this.metadata = kernel.metadata();
+        this.hosted = kernel.hosted();
+        this.directory = kernel.directory();
+        this.barrier = kernel.barrier();
+        this.peers = kernel.peers();
     }
 
-    /** One line for each out-of-sync replica, with the reason. */
-    synchronized List<String> replicasNotInSync() {
-        refresh();
-        return last;
-    }
-
-    /** Whether this broker's disk is full, and full disks prevent every one of its partitions from accepting records. */
-    synchronized boolean hasOnlyFullPartitions() {
-        refresh();
-        return hasOnlyFullPartitions;
-    }
-
-    private void refresh() {
-        if (System.nanoTime() - validUntil >= 0) {
-            last = check();
-            hasOnlyFullPartitions = areAllFull(
-                    self,
-                    directory.disks().with(DiskState.FULL),
-                    metadata.image().topics().values().stream().flatMap(topic -> topic.placements().stream()));
-            validUntil = System.nanoTime() + REUSE.toNanos();
+    /**
+     * Returns the result of a check that starts after this call.
+     *
+     * @throws RequestException {@code UNAVAILABLE} if the other brokers do not confirm this broker's state in time
+     */
+    Result probe() throws InterruptedException {
+        try {
+            return checks.next().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            boolean isDefect = e.getCause() != null && !(e.getCause() instanceof RequestException);
+            LOG.log(isDefect ? Level.WARNING : Level.DEBUG, "Cannot confirm that the replicas are in sync", e);
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE,
+                    "the other brokers have not confirmed that this broker's replicas are in sync; try again, or see 'gokafka status'");
         }
+    }
+
+    private Result check() throws InterruptedException {
+        List<String> notInSync = replicasNotInSync(Map.of());
+        if (notInSync.isEmpty()) {
+            barrier.catchUp();
+            notInSync = replicasNotInSync(askLeaders());
+        }
+        return new Result(
+                notInSync,
+                areAllFull(
+                        self,
+                        directory.disks().with(DiskState.FULL),
+                        metadata.image().topics().values().stream().flatMap(topic -> topic.placements().stream())));
+    }
+
+    /** The partitions whose leaders consider this broker's replica out of sync, with their reasons. */
+    private Map<PartitionKey, String> askLeaders() throws InterruptedException {
+        Map<PartitionKey, String> reasons = new HashMap<>();
+        for (BrokerId leader : otherLeaders()) {
+            for (DescribeReplicas.Missing missing : peers.ask(leader, new DescribeReplicas(0, Duration.ZERO), TIMEOUT)
+                    .missing()) {
+                if (missing.replica().equals(self)) {
+                    missing.partitions()
+                            .forEach(p -> reasons.put(new PartitionKey(missing.topic(), p), missing.reason()));
+                }
+            }
+        }
+        return reasons;
+    }
+
+    /** The reachable leaders according to both the replicas and the metadata, because either may learn of an election first. */
+    private Set<BrokerId> otherLeaders() {
+        Set<BrokerId> leaders = new HashSet<>();
+        metadata.image()
+                .leaders()
+                .forEach((key, recorded) -> hosted.find(key).ifPresent(partition -> {
+                    leaders.add(recorded.broker());
+                    partition.replica().role().leader().ifPresent(leaders::add);
+                }));
+        leaders.removeIf(leader -> leader.equals(self) || !directory.isReachable(leader));
+        return leaders;
     }
 
     /** During a reassignment, both the old and the new replica set count. Pure. */
@@ -80,7 +145,7 @@ final class InSyncCheck {
                                 2 * replicas.stream().filter(full::contains).count() >= replicas.size());
     }
 
-    private List<String> check() {
+    private List<String> replicasNotInSync(Map<PartitionKey, String> reported) {
         List<String> lines = new ArrayList<>();
         if (metadata.voters().contains(self)) {
             problem(metadata.replica()).ifPresent(why -> lines.add("metadata log: " + why));
@@ -89,7 +154,9 @@ final class InSyncCheck {
             for (int p = 0; p < topic.partitionCount(); p++) {
                 PartitionKey key = new PartitionKey(topic.id(), p);
                 if (isCountedOn(topic.placements().get(p), key)) {
-                    problem(key).ifPresent(why -> lines.add(topic.name() + "-" + key.partition() + ": " + why));
+                    problem(key)
+                            .or(() -> Optional.ofNullable(reported.get(key)))
+                            .ifPresent(why -> lines.add(topic.name() + "-" + key.partition() + ": " + why));
                 }
             }
         }

@@ -32,13 +32,13 @@ final class StatusView implements StatusSource {
     /** By this time, a starting broker has found the metadata leader, if there is one. */
     private static final Duration USUAL_START = Duration.ofSeconds(10);
 
-    private record Sources(
-            ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted, InSyncCheck inSync) {}
+    private record Sources(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {}
 
     private final BrokerId self;
     private final long startedAt = System.nanoTime();
     private volatile Optional<BrokerInfo> info = Optional.empty();
     private volatile @Nullable Sources sources;
+    private volatile @Nullable InSyncCheck inSync;
     private volatile @Nullable List<HttpRoutes> routes;
     private volatile Optional<String> suspension = Optional.empty();
     private volatile Optional<String> repair = Optional.empty();
@@ -58,7 +58,11 @@ final class StatusView implements StatusSource {
     }
 
     void wire(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {
-        sources = new Sources(directory, metadata, hosted, new InSyncCheck(self, metadata, hosted, directory));
+        sources = new Sources(directory, metadata, hosted);
+    }
+
+    void checkSyncWith(InSyncCheck check) {
+        inSync = check;
     }
 
     void serve(List<HttpRoutes> ofFeatures) {
@@ -120,16 +124,14 @@ final class StatusView implements StatusSource {
     }
 
     @Override
-    public List<String> replicasNotInSync() {
+    public List<String> replicasNotInSync(boolean toleratesFullMajority) throws InterruptedException {
         Sources from = Objects.requireNonNull(sources, "a ready broker is wired");
-        return Stream.concat(diskProblem(from).stream(), from.inSync.replicasNotInSync().stream())
-                .toList();
-    }
-
-    @Override
-    public List<String> replicasNotInSyncToleratingFullMajority() {
-        Sources from = Objects.requireNonNull(sources, "a ready broker is wired");
-        return from.inSync.hasOnlyFullPartitions() ? from.inSync.replicasNotInSync() : replicasNotInSync();
+        InSyncCheck.Result found =
+                Objects.requireNonNull(inSync, "a ready broker is wired").probe();
+        return toleratesFullMajority && found.hasOnlyFullPartitions()
+                ? found.notInSync()
+                : Stream.concat(diskProblem(from).stream(), found.notInSync().stream())
+                        .toList();
     }
 
     private Optional<String> diskProblem(Sources from) {

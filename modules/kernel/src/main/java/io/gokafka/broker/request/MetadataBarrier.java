@@ -164,6 +164,15 @@ public final class MetadataBarrier {
         round.isDone = true;
     }
 
+    /**
+     * Returns once this broker has applied all changes committed before the call.
+     *
+     * @throws RequestException {@code INDETERMINATE} if it cannot catch up in time
+     */
+    public void catchUp() throws InterruptedException {
+        var _ = catchUp(Set.of());
+    }
+
     /** Brings this broker up to date, and returns the goal for the others. */
     private Goal catchUp(Set<UUID> topics) throws InterruptedException {
         long offset;
