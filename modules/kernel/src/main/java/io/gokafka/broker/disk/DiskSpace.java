@@ -1,11 +1,10 @@
 package io.gokafka.broker.disk;
 
 import io.gokafka.api.request.DescribeUsage;
+import io.gokafka.api.storage.support.PortableFiles;
 import io.gokafka.broker.partition.replica.FreeSpace;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -61,16 +60,12 @@ public final class DiskSpace implements FreeSpace {
             return new Probe() {
                 @Override
                 public long usable() throws IOException {
-                    return disk().getUsableSpace();
+                    return PortableFiles.usableSpace(directory);
                 }
 
                 @Override
                 public long total() throws IOException {
-                    return disk().getTotalSpace();
-                }
-
-                private FileStore disk() throws IOException {
-                    return Files.getFileStore(directory);
+                    return PortableFiles.totalSpace(directory);
                 }
             };
         }

@@ -73,7 +73,7 @@ public final class Folders {
     static void checkSpace(Path source, Path target) throws IOException {
         Path parent = Objects.requireNonNull(target.toAbsolutePath().normalize().getParent());
         long needed = size(source) - size(target);
-        long free = Files.getFileStore(parent).getUsableSpace();
+        long free = PortableFiles.usableSpace(parent);
         if (needed > free) {
             throw new StorageException("not enough disk space in " + parent + ": the copy needs about " + needed
                     + " more bytes, but only " + free + " are free");

@@ -5,6 +5,7 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.config.ValueSlips;
+import io.gokafka.api.storage.support.PortableFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -77,6 +78,7 @@ public final class LoadedConfig {
         }
         Settings settings = settings(entries);
         ListenerCheck.check(settings, known);
+        DurabilityCheck.check(settings, known, PortableFiles.canSyncDirectories());
         entries.forEach((key, entry) -> warn(key, entry, ValueSlips.advice(entry.value())));
         for (ConfigKey<?> key : known) {
             Entry entry = entries.get(key.name());

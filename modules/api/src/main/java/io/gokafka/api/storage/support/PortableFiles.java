@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * File operations that differ between Windows and other systems.
+ * File operations that differ between operating systems or file systems.
  *
  * <p>Threading: thread-safe.
  */
@@ -20,12 +20,43 @@ public final class PortableFiles {
     private static final int RENAME_ATTEMPTS = 50;
     private static final Duration RENAME_BACKOFF = Duration.ofMillis(20);
 
+    /** 4 PiB. Elastic file systems such as Amazon EFS report nearly 2^63 bytes, which overflows as soon as something is added. */
+    private static final long MAX_SPACE = 1L << 52;
+
     /** One attempt to rename. */
     interface Rename {
         void run() throws IOException;
     }
 
     private PortableFiles() {}
+
+    /**
+     * The bytes that this process can still write to the file system of an existing path, from 0 to 4 PiB.
+     *
+     * @throws IOException if the file system cannot be queried
+     */
+    public static long usableSpace(Path path) throws IOException {
+        return boundedSpace(Files.getFileStore(path).getUsableSpace());
+    }
+
+    /**
+     * The size in bytes of the file system of an existing path, from 0 to 4 PiB.
+     *
+     * @throws IOException if the file system cannot be queried
+     */
+    public static long totalSpace(Path path) throws IOException {
+        return boundedSpace(Files.getFileStore(path).getTotalSpace());
+    }
+
+    /** The operating system's figure is unsigned. */
+    static long boundedSpace(long reported) {
+        return reported < 0 ? MAX_SPACE : Math.min(reported, MAX_SPACE);
+    }
+
+    /** Whether {@link #syncDirectory} has an effect on this system. Without it, a power failure can lose a new or renamed file. */
+    public static boolean canSyncDirectories() {
+        return !IS_WINDOWS;
+    }
 
     /**
      * Fsyncs a directory, which makes its entries durable. Does nothing on Windows, where Java cannot open a directory.

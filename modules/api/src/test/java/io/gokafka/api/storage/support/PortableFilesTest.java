@@ -23,6 +23,15 @@ class PortableFilesTest {
     }
 
     @Test
+    void theSpaceOfABoundlessDiskCanBeAddedUp() {
+        for (long reported : new long[] {Long.MAX_VALUE, Long.MAX_VALUE - (1 << 20), Long.MIN_VALUE}) {
+            assertEquals(1L << 52, PortableFiles.boundedSpace(reported));
+        }
+        assertEquals(0, PortableFiles.boundedSpace(0));
+        assertEquals(100L << 40, PortableFiles.boundedSpace(100L << 40));
+    }
+
+    @Test
     void windowsRetriesARenameWhileAFileIsInUse() throws IOException {
         rename(true, new AccessDeniedException("manifest"), 3);
         assertEquals(4, attempts);

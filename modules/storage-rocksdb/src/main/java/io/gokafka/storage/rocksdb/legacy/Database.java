@@ -251,7 +251,7 @@ final class Database implements AutoCloseable {
     /** How many bytes of the disk are free. */
     long freeBytes() {
         try {
-            return Files.getFileStore(directory).getUsableSpace();
+            return PortableFiles.usableSpace(directory);
         } catch (IOException e) {
             throw new StorageException("cannot determine the free disk space for " + directory, e);
         }

@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
+import io.gokafka.api.storage.support.PortableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ record LogFolder(Path path) {
     }
 
     long freeBytes() throws IOException {
-        return Files.getFileStore(path).getUsableSpace();
+        return PortableFiles.usableSpace(path);
     }
 
     /** Formats a place for an error message. */

@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
+import io.gokafka.api.storage.support.PortableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -81,6 +82,6 @@ record ReserveFile(Path path, long fileBytes) {
     }
 
     private long freeBytes() throws IOException {
-        return Files.getFileStore(path.resolveSibling(".")).getUsableSpace();
+        return PortableFiles.usableSpace(path.resolveSibling("."));
     }
 }

@@ -11,10 +11,10 @@ import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.StorageFigures;
 import io.gokafka.api.storage.StorageScrub;
 import io.gokafka.api.storage.support.OpenStores;
+import io.gokafka.api.storage.support.PortableFiles;
 import io.gokafka.storage.rocksdb.common.KeptLogs;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class SharedStorage implements Storage {
     /** A small disk gets small files. A rewrite needs room for a file's live bytes, and a full disk has only the broker's reserve. */
     private static long fileBytes(Path directory, RocksSettings settings) {
         try {
-            long ofDisk = Files.getFileStore(directory).getTotalSpace() / FILES_OF_A_DISK;
+            long ofDisk = PortableFiles.totalSpace(directory) / FILES_OF_A_DISK;
             return Math.min(settings.fileSize(), Math.max(MIN_FILE_OF_A_SMALL_DISK, ofDisk));
         } catch (IOException e) {
             throw new StorageException("cannot determine the disk size for " + directory, e);
