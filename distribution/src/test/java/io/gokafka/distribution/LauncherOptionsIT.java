@@ -64,13 +64,11 @@ class LauncherOptionsIT {
 
         write("sys/fs/cgroup/pod/memory.max", Long.toString(256 << 20));
         assertEquals(
-                "-Xmx96m -XX:MaxDirectMemorySize=78m -Dgokafka.default.kafka-max-in-flight-bytes=12MiB"
-                        + " -Dgokafka.default.grpc-max-in-flight-bytes=12MiB -Dgokafka.default.compaction-memory=12MiB"
-                        + " -Dgokafka.default.storage.rocksdb.write-buffers=12MiB"
-                        + " -Dgokafka.default.storage.rocksdb.memory=24MiB -Dgokafka.memory.mib=256",
+                "-Xmx96m -XX:MaxDirectMemorySize=78m -Dgokafka.default.storage.rocksdb.write-buffers=12MiB"
+                        + " -Dgokafka.default.storage.rocksdb.memory=24MiB -XX:ArchiveRelocationMode=0 -Dgokafka.memory.mib=256",
                 memoryOptions(image, Map.of()));
         assertEquals(
-                "-Xmx128m -XX:MaxDirectMemorySize=256m -Dgokafka.memory.mib=256",
+                "-Xmx128m -XX:MaxDirectMemorySize=256m -XX:ArchiveRelocationMode=0 -Dgokafka.memory.mib=256",
                 memoryOptions(image, Map.of("GOKAFKA_HEAP", "128m")));
         assertEquals(UNLIMITED + " -Dgokafka.memory.mib=1024", memoryOptions(image, Map.of("GOKAFKA_MEMORY", "1g")));
     }
@@ -96,8 +94,8 @@ class LauncherOptionsIT {
 
     private String memoryOptions(Image image, Map<String, String> environment) throws Exception {
         return Stream.of(image.run(home, environment, "server").out().split(" ", -1))
-                .filter(option ->
-                        option.matches("-Xmx.*|-XX:(MaxDirect|TieredStop).*|-Dgokafka\\.(default|memory)\\..*"))
+                .filter(option -> option.matches(
+                        "-Xmx.*|-XX:(MaxDirect|TieredStop|ArchiveRelocation).*|-Dgokafka\\.(default|memory)\\..*"))
                 .collect(Collectors.joining(" "));
     }
 

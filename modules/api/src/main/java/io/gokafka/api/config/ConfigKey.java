@@ -1,6 +1,7 @@
 package io.gokafka.api.config;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.memory.HeapScale;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -17,10 +18,53 @@ import java.util.function.Function;
  * @param allowed what is allowed, for people, as {@code "1 to 65535"}
  * @param description one or two sentences, for people
  * @param parser turns the text into a value; throws {@link IllegalArgumentException} that says what is wrong
+ * @param heapAllowance the largest default that a heap of 512 MiB affords, or 0 if the default does not depend on the heap
  * @param <T> the type of the value
  */
 public record ConfigKey<T>(
-        String name, String defaultText, String allowed, String description, Function<String, T> parser) {
+        String name,
+        String defaultText,
+        String allowed,
+        String description,
+        Function<String, T> parser,
+        long heapAllowance) {
+    /** Creates a key whose default does not depend on the heap. */
+    public ConfigKey(String name, String defaultText, String allowed, String description, Function<String, T> parser) {
+        this(name, defaultText, allowed, description, parser, 0);
+    }
+
+    /** The same size or count, with a default that shrinks with a heap below 512 MiB, to no less than a sixteenth. */
+    public ConfigKey<T> followingHeap() {
+        return followingHeap(Quantities.bytes(defaultText));
+    }
+
+    /**
+     * The same size or count, with a default that shrinks once the heap no longer affords it.
+     *
+     * @param allowance the largest value that a heap of 512 MiB affords; a sixteenth of it must be an allowed value
+     */
+    public ConfigKey<T> followingHeap(long allowance) {
+        return new ConfigKey<>(
+                name,
+                defaultText,
+                allowed,
+                description + " The default is lower with a small heap.",
+                parser,
+                allowance);
+    }
+
+    /** The default in this process, as a user would write it. Differs from {@link #defaultText} only after {@link #followingHeap}. */
+    public String effectiveDefault() {
+        return defaultFor(HeapScale.HEAP);
+    }
+
+    String defaultFor(HeapScale heap) {
+        if (heapAllowance == 0) {
+            return defaultText;
+        }
+        long value = Math.min(Quantities.bytes(defaultText), heap.scale(heapAllowance));
+        return value < (1 << 20) ? Long.toString(value) : Quantities.bytesText(value >> 20 << 20);
+    }
 
     /** Free text. */
     public static ConfigKey<String> text(String name, String defaultText, String description) {

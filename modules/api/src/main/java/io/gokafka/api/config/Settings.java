@@ -26,7 +26,7 @@ public record Settings(Map<String, String> values) {
      * @throws ConfigException with the key, the value and what is allowed
      */
     public <T> T get(ConfigKey<T> key) {
-        String text = values.getOrDefault(key.name(), key.defaultText()).strip();
+        String text = values.getOrDefault(key.name(), key.effectiveDefault()).strip();
         try {
             return key.parser().apply(text);
         } catch (IllegalArgumentException | ArithmeticException e) {

@@ -1,5 +1,6 @@
 package io.gokafka.api.security;
 
+import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.stability.Internal;
@@ -52,8 +53,7 @@ public final class PortGuard {
      * Total bytes that unauthenticated connections may send beyond {@link Admission#USUAL_BYTES} each. This bounds the memory of unfinished logins. With
      * a heap of 512 MiB, it holds more than 600 logins with the largest token.
      */
-    static final long LARGE_LOGINS_BYTES =
-            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+    static final long LARGE_LOGINS_BYTES = Math.min(64 << 20, HeapScale.HEAP.scale(32 << 20));
 
     private record Eviction(Admission connection, String why) {}
 

@@ -1,6 +1,7 @@
 package io.gokafka.api.security;
 
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.stability.Internal;
 import io.gokafka.api.tls.CryptoThreads;
 import java.time.Duration;
@@ -29,8 +30,7 @@ public record PortLimits(String name, int connections, int strangers, Duration l
     public static final int PARTS_WITHOUT_RIGHTS = 10_000;
 
     /** The same for all other users. A part takes up to 2 KiB until it is answered, so this is 262,144 with a heap of 512 MiB. */
-    public static final int PARTS =
-            (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() >> 11);
+    public static final int PARTS = HeapScale.HEAP.scale(1 << 18);
 
     /** A request with more parts than this is handled on {@link CpuThreads#REQUESTS}. */
     public static final int CHEAP_PARTS = 1024;
@@ -38,9 +38,13 @@ public record PortLimits(String name, int connections, int strangers, Duration l
     /** The time to log in on the ports of clients. It includes the handshake and the pauses after wrong passwords. */
     public static final Duration LOGIN_TIME = Duration.ofSeconds(20);
 
-    /** The usual limits of a port for clients: 512 unauthenticated connections, or a sixteenth of the open file limit if that is less. */
+    /** The usual limits of a port for clients: 512 unauthenticated connections, or what {@link #unauthenticated} allows. */
     public static PortLimits forClients(String name, int connections) {
-        return new PortLimits(
-                name, connections, FileDescriptors.share(512, 16, 8), LOGIN_TIME, CryptoThreads.CLIENT_HANDSHAKES);
+        return new PortLimits(name, connections, unauthenticated(512), LOGIN_TIME, CryptoThreads.CLIENT_HANDSHAKES);
+    }
+
+    /** Lowers a port's usual number of unauthenticated connections to fit a small heap and a sixteenth of the open file limit. */
+    public static int unauthenticated(int usual) {
+        return FileDescriptors.share(HeapScale.HEAP.shrink(usual), 16, 8);
     }
 }

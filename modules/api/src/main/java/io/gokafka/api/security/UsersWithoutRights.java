@@ -1,5 +1,6 @@
 package io.gokafka.api.security;
 
+import io.gokafka.api.memory.HeapScale;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.OptionalLong;
  */
 final class UsersWithoutRights {
     /** What the open connections of all such users may have sent together. This bounds the memory of their unfinished requests. */
-    static final long MAX_BYTES = 16 << 20;
+    static final long MAX_BYTES = Math.min(16 << 20, HeapScale.HEAP.scale(64 << 20));
 
     static final Duration MAX_WAIT = Duration.ofSeconds(10);
 

@@ -1,6 +1,7 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.security.PortLimits;
 import java.time.Duration;
 
@@ -21,16 +22,16 @@ final class HttpLimits {
     static final int SMALL_BYTES = 32 << 10;
 
     /** What larger bodies may hold together. */
-    static final int BODIES_BYTES = 32 << 20;
+    static final int BODIES_BYTES = HeapScale.HEAP.shrink(32 << 20);
 
     /** What larger answers may hold together while their clients take them. */
-    static final int ANSWERS_BYTES = 64 << 20;
+    static final int ANSWERS_BYTES = HeapScale.HEAP.shrink(64 << 20);
 
     /** What is read and thrown away of a refused body, so that its sender gets to read the refusal. */
     static final int MAX_DRAINED_BYTES = 64 << 20;
 
     /** Connections that have logged in, or have sent a request that needs no login. Health probes do not count. */
-    static final int MAX_CONNECTIONS = 256;
+    static final int MAX_CONNECTIONS = Math.min(256, HeapScale.HEAP.scale(600));
 
     /** For a TLS handshake, and again for the head of a request, until the connection has logged in. */
     static final Duration HEAD_TIME = Duration.ofSeconds(5);

@@ -7,6 +7,7 @@ import com.google.gson.Strictness;
 import com.google.gson.ToNumberPolicy;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
+import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the JSON object that a client has sent. Time and memory are linear in its size. */
 public final class JsonBody {
     static final int MAX_DEPTH = 32;
-    static final int MAX_VALUES = 250_000;
+    static final int MAX_VALUES = Math.min(250_000, HeapScale.HEAP.scale(600_000));
 
     /** The JDK's immutable maps take quadratic time for names whose hash codes are equal. */
     static final int MAX_FIELDS = 1000;

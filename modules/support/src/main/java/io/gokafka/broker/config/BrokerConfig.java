@@ -4,6 +4,7 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.storage.LogConfig;
@@ -238,6 +239,10 @@ public record BrokerConfig(
     private static Limits limits(Settings settings) {
         long record = settings.get(LimitKeys.MAX_RECORD_BYTES);
         long request = settings.get(LimitKeys.MAX_REQUEST_BYTES);
+        if (!settings.isSet(LimitKeys.MAX_REQUEST_BYTES)) { // a small heap must not invalidate a configured batch size
+            long usual = Quantities.bytes(LimitKeys.MAX_REQUEST_BYTES.defaultText());
+            request = Math.clamp(record + LimitKeys.REQUEST_OVERHEAD_BYTES, request, usual);
+        }
         if (record + LimitKeys.REQUEST_OVERHEAD_BYTES > request) {
             throw new ConfigException(
                     "setting 'max-record-bytes' (" + record + ") is too large for 'max-request-bytes' ("

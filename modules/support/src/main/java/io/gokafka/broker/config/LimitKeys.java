@@ -14,11 +14,12 @@ public final class LimitKeys {
             "Maximum size of a record batch after compression, like Kafka's message.max.bytes. This also limits the size of a single record.");
 
     public static final ConfigKey<Long> MAX_REQUEST_BYTES = ConfigKey.bytes(
-            "max-request-bytes",
-            "16MiB",
-            64 << 10,
-            256 << 20,
-            "Maximum size of a request that the broker reads into memory. Must exceed max-record-bytes by at least 16 KiB.");
+                    "max-request-bytes",
+                    "16MiB",
+                    64 << 10,
+                    256 << 20,
+                    "Maximum size of a request that the broker reads into memory. Must exceed max-record-bytes by at least 16 KiB.")
+            .followingHeap(64 << 20);
 
     public static final ConfigKey<Long> MOVE_RATE = ConfigKey.bytes(
             "move-rate",

@@ -51,11 +51,12 @@ public final class RetentionKeys {
             "How long a partition keeps the state of an idle idempotent producer. After that, its next batch is treated as coming from a new producer.");
 
     public static final ConfigKey<Long> COMPACTION_MEMORY = ConfigKey.bytes(
-            "compaction-memory",
-            "64MiB",
-            1 << 20,
-            4L << 30,
-            "Memory for the keys of the log being compacted, at 32 bytes per key. Logs with more keys are compacted in several passes.");
+                    "compaction-memory",
+                    "64MiB",
+                    1 << 20,
+                    4L << 30,
+                    "Memory for the keys of the log being compacted, at 32 bytes per key. Logs with more keys are compacted in several passes.")
+            .followingHeap();
 
     public static final ConfigKey<Long> COMPACTION_RATE = ConfigKey.bytes(
             "compaction-rate",

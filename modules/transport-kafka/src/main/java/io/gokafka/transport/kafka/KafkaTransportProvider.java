@@ -23,9 +23,12 @@ public final class KafkaTransportProvider implements TransportProvider {
     @Override
     public Transport start(TransportContext context) {
         ServerSettings settings = ServerSettings.of(context.settings());
-        int maxRequestBytes = Math.max(settings.maxRequestBytes(), context.maxRequestBytes());
         return KafkaTransport.start(
-                settings, ServedApis.of(context, settings), maxRequestBytes, context.requests(), context.security());
+                settings,
+                ServedApis.of(context, settings),
+                context.maxRequestBytes(),
+                context.requests(),
+                context.security());
     }
 
     @Override

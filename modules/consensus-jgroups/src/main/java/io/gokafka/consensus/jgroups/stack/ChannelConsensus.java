@@ -8,6 +8,7 @@ import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Throttles;
+import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.replica.AnswerTimes;
@@ -51,7 +52,8 @@ public abstract class ChannelConsensus implements Consensus {
     protected final MainChannel channel;
     private final ConsensusContext context;
     private final RaftSettings settings;
-    private final CatchUpBudget catchUp = new CatchUpBudget(CatchUpBudget.BYTES);
+    private final CatchUpBudget catchUp =
+            new CatchUpBudget(Math.min(CatchUpBudget.BYTES, HeapScale.HEAP.scale(40 << 20)));
     private final AnswerTimes answerTimes = new AnswerTimes();
     private final SystemTimers timers = SystemTimers.withSlack("consensus-timer");
     private final Executor executor = task -> THREADS.newThread(task).start();

@@ -1,6 +1,5 @@
 package io.gokafka.consensus.jgroups.stack;
 
-import io.gokafka.api.config.FileDescriptors;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.AddressLimit;
 import io.gokafka.api.security.Admission;
@@ -72,7 +71,7 @@ final class PeerListener extends TlsSocket.Server {
     PeerListener(Security security, LongSupplier nanos, SignsOfLife signs) throws IOException {
         this.signs = signs;
         this.security = security;
-        int unauthenticated = FileDescriptors.share(MAX_UNAUTHENTICATED, 16, 8);
+        int unauthenticated = PortLimits.unauthenticated(MAX_UNAUTHENTICATED);
         PortLimits limits =
                 new PortLimits("raft-addr", 1, unauthenticated, LOGIN_TIME, CryptoThreads.BROKER_HANDSHAKES);
         guard = new PortGuard(limits, security, AddressLimit.NONE, nanos);

@@ -2,6 +2,7 @@ package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.security.PortGuard;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
@@ -48,6 +49,7 @@ final class Listening {
     private final ServerThreads threads;
     private final ForeignConnections foreign;
     private final PortGuard guard;
+    private final OpenCalls openCalls = new OpenCalls(HeapScale.HEAP.scale(12_000));
 
     Listening(
             ServerSettings settings,
@@ -111,6 +113,7 @@ final class Listening {
                 .addTransportFilter(new AnswerPace.Filter())
                 .addTransportFilter(handshakes)
                 .intercept(new Callers(security))
+                .intercept(openCalls)
                 .addServices(services.all());
         limit(builder);
         return builder.build().start();

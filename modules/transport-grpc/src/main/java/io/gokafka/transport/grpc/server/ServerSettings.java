@@ -50,11 +50,12 @@ public record ServerSettings(
                     + " Clients receive the addresses of the listener they connected to, so all brokers must use the same names.");
 
     private static final ConfigKey<Integer> MAX_CONNECTIONS = ConfigKey.integer(
-            "grpc-max-connections",
-            1000,
-            1,
-            1_000_000,
-            "Maximum number of user connections; additional ones are rejected. A low open file limit (ulimit -n) reduces this value.");
+                    "grpc-max-connections",
+                    1000,
+                    1,
+                    1_000_000,
+                    "Maximum number of user connections; additional ones are rejected. A low open file limit (ulimit -n) reduces this value.")
+            .followingHeap();
 
     private static final ConfigKey<Integer> MAX_CALLS = ConfigKey.integer(
             "grpc-max-calls-per-connection",
@@ -64,20 +65,22 @@ public record ServerSettings(
             "Maximum number of concurrent calls per connection, including open streams. Additional calls wait in the client.");
 
     private static final ConfigKey<Long> MAX_IN_FLIGHT = ConfigKey.bytes(
-            "grpc-max-in-flight-bytes",
-            "64MiB",
-            1 << 20,
-            Integer.MAX_VALUE,
-            "Maximum memory for all in-flight requests. Responses, Consume stream reads and unread Consume"
-                    + " messages each have a separate budget of the same size. At the limit, senders are throttled, then rejected with"
-                    + " OVERLOADED after a few seconds.");
+                    "grpc-max-in-flight-bytes",
+                    "64MiB",
+                    1 << 20,
+                    Integer.MAX_VALUE,
+                    "Maximum memory for all in-flight requests. Responses, Consume stream reads and unread Consume"
+                            + " messages each have a separate budget of the same size. At the limit, senders are throttled, then rejected with"
+                            + " OVERLOADED after a few seconds.")
+            .followingHeap();
 
     private static final ConfigKey<Long> MAX_FETCH = ConfigKey.bytes(
-            "grpc-max-fetch-bytes",
-            "16MiB",
-            1 << 10,
-            1 << 30,
-            "Maximum total size of the record batches in a response, regardless of what the client requests. A single batch that exceeds it is still returned.");
+                    "grpc-max-fetch-bytes",
+                    "16MiB",
+                    1 << 10,
+                    1 << 30,
+                    "Maximum total size of the record batches in a response, regardless of what the client requests. A single batch that exceeds it is still returned.")
+            .followingHeap(64 << 20);
 
     private static final ConfigKey<Duration> DRAIN_TIMEOUT = ConfigKey.duration(
             "grpc-drain-timeout",

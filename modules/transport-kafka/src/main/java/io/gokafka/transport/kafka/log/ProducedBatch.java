@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.log;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.TransactionRef;
+import io.gokafka.transport.kafka.api.SkippedBatch;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
@@ -46,7 +47,7 @@ final class ProducedBatch {
         ByteBuffer bytes = records instanceof MemoryRecords memory ? memory.buffer() : ByteBuffer.allocate(0);
         int size = sizeOfNext(bytes);
         if (size == 0) {
-            throw notOne(version);
+            throw SkippedBatch.in(bytes).map(ProducedBatch::skipped).orElseGet(() -> notOne(version));
         }
         if (bytes.get(bytes.position() + MAGIC) != 2) {
             throw invalid("Produce version " + version + " only supports record batches with magic 2");
@@ -148,6 +149,20 @@ final class ProducedBatch {
                     "the batch is transactional, but the request has no transactional ID");
         }
         return Optional.of(new TransactionRef(transactionalId, version >= JOINS_SINCE));
+    }
+
+    private static RefusedBatchException skipped(SkippedBatch reason) {
+        return switch (reason) {
+            // The code that an overloaded partition gets too, because every client retries it.
+            case NO_ROOM ->
+                new RefusedBatchException(
+                        Errors.NOT_LEADER_OR_FOLLOWER,
+                        "the request is too large for the broker's heap; retry this batch");
+            case TOO_LARGE ->
+                new RefusedBatchException(
+                        Errors.MESSAGE_TOO_LARGE,
+                        "the batch is too large for the broker's heap; send smaller batches, or raise GOKAFKA_HEAP");
+        };
     }
 
     private static RefusedBatchException notOne(short version) {

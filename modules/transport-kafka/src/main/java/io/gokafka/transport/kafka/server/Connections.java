@@ -47,7 +47,7 @@ final class Connections {
         PortLimits port = new PortLimits(
                 "kafka-addr",
                 most,
-                FileDescriptors.share(MAX_UNAUTHENTICATED, 16, 8),
+                PortLimits.unauthenticated(MAX_UNAUTHENTICATED),
                 PortLimits.LOGIN_TIME,
                 CryptoThreads.CLIENT_HANDSHAKES);
         guard = new PortGuard(port, security, address -> running.admitKafkaClient(address), limits.nanos());

@@ -8,8 +8,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
  *
  * @param apis the supported APIs
  * @param maxRequestBytes the maximum request size
+ * @param maxKeptBytes how much of one request the heap can hold; see {@link ProduceTrimmer}
  */
-record FrameLimits(KafkaApis apis, int maxRequestBytes) {
+record FrameLimits(KafkaApis apis, int maxRequestBytes, int maxKeptBytes) {
     /** The API key, version and correlation ID that start every request. */
     static final int MIN_BYTES = 8;
 
@@ -18,6 +19,11 @@ record FrameLimits(KafkaApis apis, int maxRequestBytes) {
 
     /** Small requests are admitted even when appends have used all the memory, because heartbeats and commits must not wait for them. */
     private static final int SMALL = 4 << 10;
+
+    /** Limits for a heap that can hold any permitted request. */
+    FrameLimits(KafkaApis apis, int maxRequestBytes) {
+        this(apis, maxRequestBytes, maxRequestBytes);
+    }
 
     /**
      * Checks a request's size and returns its API.
@@ -29,6 +35,12 @@ record FrameLimits(KafkaApis apis, int maxRequestBytes) {
             throw new BadRequestException(
                     "invalid request size of " + size + " bytes: must be between " + MIN_BYTES + " and "
                             + maxRequestBytes + " (kafka-max-request-bytes)",
+                    ForeignProtocol.of(size));
+        }
+        if (size > maxKeptBytes && key != ApiKeys.PRODUCE.id) {
+            throw new BadRequestException(
+                    "a request of " + size + " bytes exceeds the " + maxKeptBytes
+                            + " bytes that this broker's heap allows: send smaller requests, or raise GOKAFKA_HEAP",
                     ForeignProtocol.of(size));
         }
         return apis.find(key).orElseThrow(() -> new BadRequestException("API key " + key + " is not supported"));

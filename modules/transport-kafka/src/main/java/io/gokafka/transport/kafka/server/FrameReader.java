@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.transport.kafka.api.Api;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
@@ -193,8 +194,14 @@ final class FrameReader {
             throws IOException {
         Frame frame = null;
         try {
-            ByteBuffer bytes = ByteBuffer.allocate(size).put(beginning);
-            frame = fill(bytes) ? new Frame(api, bytes.flip(), memory) : null;
+            if (size > limits.maxKeptBytes()) {
+                ByteBuffer trimmed =
+                        ProduceTrimmer.read(atMost -> nextPart(beginning, atMost), size, limits.maxKeptBytes());
+                frame = new Frame(api, trimmed, memory);
+            } else {
+                ByteBuffer bytes = ByteBuffer.allocate(size).put(beginning);
+                frame = fill(bytes) ? new Frame(api, bytes.flip(), memory) : null;
+            }
             progress.readingRequest(false);
             memory.arrived();
             return frame;
@@ -206,6 +213,17 @@ final class FrameReader {
                 memory.close();
             }
         }
+    }
+
+    /** The next bytes of a request, which are valid until the next read. Those in {@code beginning} come first. */
+    private ByteBuffer nextPart(ByteBuffer beginning, int atMost) throws IOException {
+        if (!beginning.hasRemaining() && !fillAhead(1)) {
+            throw new EOFException("the connection ended in the middle of a request");
+        }
+        ByteBuffer from = beginning.hasRemaining() ? beginning : ahead;
+        ByteBuffer part = from.slice(from.position(), Math.min(atMost, from.remaining()));
+        from.position(from.position() + part.remaining());
+        return part;
     }
 
     private boolean fillAhead(int needed) throws IOException {

@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.FileDescriptors;
+import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
@@ -57,15 +58,19 @@ public final class KafkaTransport implements Transport {
     /**
      * Binds the addresses and starts serving.
      *
+     * @param maxRequestBytes requests up to this size are read whole, whatever {@code settings} and the heap allow
      * @param broker provides its addresses for clients that have connected to the wrong port
      */
     public static KafkaTransport start(
             ServerSettings settings, KafkaApis apis, int maxRequestBytes, Requests broker, Security security) {
         FileDescriptors.openClassesOf(KafkaTransport.class);
         ConnectionLimits limits = new ConnectionLimits(
-                new FrameLimits(apis, maxRequestBytes),
+                new FrameLimits(
+                        apis,
+                        Math.max(settings.maxRequestBytes(), maxRequestBytes),
+                        Math.max(HeapScale.HEAP.scale(100 << 20), maxRequestBytes)),
                 new RequestMemory(settings.maxInFlightBytes(), System::nanoTime),
-                new RequestMemory(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS, System::nanoTime),
+                new RequestMemory(HeapScale.HEAP.shrink(4 * PortLimits.REQUEST_BYTES_WITHOUT_RIGHTS), System::nanoTime),
                 new BadClientLog(System::nanoTime, BETWEEN_LINES),
                 new UnservedClients(System::nanoTime),
                 new WrongProtocolReply(broker, settings.grpc(), System::nanoTime),

@@ -55,28 +55,31 @@ public record ServerSettings(
             text -> text.isEmpty() ? Optional.empty() : Optional.of(HostPort.parse(text)));
 
     private static final ConfigKey<Integer> MAX_CONNECTIONS = ConfigKey.integer(
-            "kafka-max-connections",
-            10_000,
-            1,
-            1_000_000,
-            "Maximum number of user connections; additional ones are closed. An idle connection uses about 10 KiB. A"
-                    + " low ulimit -n reduces this value to leave file descriptors for the logs.");
+                    "kafka-max-connections",
+                    10_000,
+                    1,
+                    1_000_000,
+                    "Maximum number of user connections; additional ones are closed. An idle connection uses about 10 KiB. A"
+                            + " low ulimit -n reduces this value to leave file descriptors for the logs.")
+            .followingHeap();
 
     private static final ConfigKey<Long> MAX_REQUEST = ConfigKey.bytes(
             "kafka-max-request-bytes",
             "100MiB",
             64 << 10,
             256 << 20,
-            "Maximum size of a Kafka client request, like Kafka's socket.request.max.bytes. If max-request-bytes is larger, it applies instead.");
+            "Maximum size of a Kafka client request, like Kafka's socket.request.max.bytes. If max-request-bytes is larger, it applies instead."
+                    + " With a small heap, the batches of a produce request that do not fit get a retriable error.");
 
     private static final ConfigKey<Long> MAX_IN_FLIGHT = ConfigKey.bytes(
-            "kafka-max-in-flight-bytes",
-            "64MiB",
-            1 << 20,
-            Integer.MAX_VALUE,
-            "Maximum memory for all in-flight requests. At the limit, the broker stops reading, which throttles senders."
-                    + " Requests on slow connections share half of this memory, and requests larger than half are read"
-                    + " one at a time. If a slow request blocks faster clients, its connection is closed.");
+                    "kafka-max-in-flight-bytes",
+                    "64MiB",
+                    1 << 20,
+                    Integer.MAX_VALUE,
+                    "Maximum memory for all in-flight requests. At the limit, the broker stops reading, which throttles senders."
+                            + " Requests on slow connections share half of this memory, and requests larger than half are read"
+                            + " one at a time. If a slow request blocks faster clients, its connection is closed.")
+            .followingHeap();
 
     private static final ConfigKey<Long> MAX_FETCH = ConfigKey.bytes(
             "kafka-max-fetch-bytes",

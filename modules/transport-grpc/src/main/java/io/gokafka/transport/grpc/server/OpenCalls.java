@@ -1,0 +1,78 @@
+package io.gokafka.transport.grpc.server;
+
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Failure;
+import io.gokafka.transport.grpc.codec.Failures;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Limits the open calls of all connections together, because each takes up to 8 KiB of heap even while it only waits. A connection can
+ * always have a few, so one client cannot lock the others out. Thread-safe.
+ */
+final class OpenCalls implements ServerInterceptor {
+    /** The calls that each connection may have whatever the others hold. */
+    static final int GUARANTEED = 4;
+
+    private final int max;
+
+    // Guarded by this.
+    private final Map<String, Integer> byConnection = new HashMap<>();
+    private int total;
+
+    OpenCalls(int max) {
+        this.max = max;
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        String connection = Callers.text(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        if (!tryOpen(connection)) {
+            Failure failure = Failure.of(
+                    ErrorCode.OVERLOADED,
+                    "the broker has reached its limit of " + max
+                            + " open calls; try again, close unused streams, or give it a larger heap");
+            call.close(Failures.status(failure), Failures.trailers(failure));
+            return new ServerCall.Listener<>() {};
+        }
+        try {
+            return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+                @Override
+                public void onCancel() {
+                    closed(connection);
+                    super.onCancel();
+                }
+
+                @Override
+                public void onComplete() {
+                    closed(connection);
+                    super.onComplete();
+                }
+            };
+        } catch (RuntimeException e) {
+            closed(connection);
+            throw e;
+        }
+    }
+
+    synchronized boolean tryOpen(String connection) {
+        if (total >= max && byConnection.getOrDefault(connection, 0) >= GUARANTEED) {
+            return false;
+        }
+        total++;
+        byConnection.merge(connection, 1, Integer::sum);
+        return true;
+    }
+
+    synchronized void closed(String connection) {
+        total--;
+        byConnection.computeIfPresent(connection, (_, open) -> open == 1 ? null : open - 1);
+    }
+}
