@@ -1,6 +1,8 @@
 package io.gokafka.consensus.jgroups;
 
+import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.security.Security;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
  * The settings of both plugins. Each plugin once had a prefix of its own, and both prefixes remain as aliases.
  *
  * @param raft how the groups replicate and elect
- * @param maxFrame connections that announce a larger message, in bytes, are closed
+ * @param maxFrame the limit in bytes on a packet's payload, and on a broker's partly received messages
  * @param failureTimeout how long a broker may be silent before it is considered dead
  * @param verifyTimeout how long a broker whose connection broke has to respond
  * @param security TLS between brokers
@@ -37,11 +39,13 @@ public record JGroupsSettings(
         Keys(String prefix) {
             raft = new RaftSettings.Keys(prefix);
             maxFrame = ConfigKey.bytes(
-                    prefix + "max-frame",
-                    "64MiB",
-                    MIB,
-                    1024 * MIB,
-                    "Maximum size of a message between brokers; a larger one closes the connection. Must exceed the largest record batch.");
+                            prefix + "max-frame",
+                            "64MiB",
+                            MIB,
+                            1024 * MIB,
+                            "Maximum size of a packet from another broker, and of that broker's partly received messages together."
+                                    + " Must be at least consensus.max-message. A larger record batch is still replicated, one at a time.")
+                    .followingHeap();
             failureTimeout = ConfigKey.duration(
                     prefix + "failure-timeout",
                     "2s",
@@ -63,9 +67,16 @@ public record JGroupsSettings(
         }
 
         JGroupsSettings read(Settings settings, Security security) {
+            RaftSettings replication = raft.read(settings);
+            int frame = Math.toIntExact(settings.get(maxFrame));
+            if (settings.isSet(maxFrame) && frame < replication.maxMessage()) {
+                throw new ConfigException("setting 'consensus.max-frame' (" + Quantities.bytesText(frame)
+                        + ") is smaller than 'consensus.max-message' (" + Quantities.bytesText(replication.maxMessage())
+                        + "); raise the former or lower the latter");
+            }
             return new JGroupsSettings(
-                    raft.read(settings),
-                    Math.toIntExact(settings.get(maxFrame)),
+                    replication,
+                    Math.max(frame, replication.maxMessage()),
                     settings.get(failureTimeout),
                     settings.get(verifyTimeout),
                     security);

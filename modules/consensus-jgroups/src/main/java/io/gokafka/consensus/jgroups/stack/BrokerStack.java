@@ -30,7 +30,17 @@ final class BrokerStack {
     /** The input buffer size: enough to get a default-sized batch and its headers in one read. */
     private static final int READ_AT_ONCE = 64 << 10;
 
+    /** The smallest permitted {@code consensus.max-frame}, so every broker accepts every other's packets, whatever their settings. */
+    private static final int MAX_PACKET_PAYLOAD = 1 << 20;
+
+    /** A generous upper bound on the bytes that a packet has in addition to its payload. */
+    private static final int FRAME_OVERHEAD = 16 * HEADERS;
+
     private BrokerStack() {}
+
+    private static int packetPayload(JGroupsSettings settings) {
+        return Math.min(settings.raft().maxMessage(), MAX_PACKET_PAYLOAD);
+    }
 
     static Protocol[] protocols(QuietTcp transport, PeerDiscovery discovery, JGroupsSettings settings) {
         long failureMs = settings.failureTimeout().toMillis();
@@ -53,20 +63,20 @@ final class BrokerStack {
                     .printLocalAddress(false)
                     .printPhysicalAddress(false)
                     .logViewWarnings(false),
-            new LossyFragments(settings.raft().maxMessage() + HEADERS, settings.maxFrame()),
+            new LossyFragments(packetPayload(settings) + HEADERS, settings.maxFrame()),
             new GroupForks()
         };
     }
 
     /** @throws UnknownHostException if the bind host cannot be resolved */
     static QuietTcp transport(HostPort bind, JGroupsSettings settings) throws UnknownHostException {
-        QuietTcp tcp = new QuietTcp(settings.raft().maxMessage() + 2 * HEADERS, new PeerSockets(settings.security()));
+        QuietTcp tcp = new QuietTcp(packetPayload(settings) + 2 * HEADERS, new PeerSockets(settings.security()));
         tcp.setBindAddr(InetAddress.getByName(bind.host()));
         tcp.setBindPort(bind.port());
         tcp.setPortRange(0);
         tcp.setSockConnTimeout(500);
         tcp.setPeerAddrReadTimeout(500);
-        tcp.setMaxLength(settings.maxFrame());
+        tcp.setMaxLength(settings.maxFrame() + FRAME_OVERHEAD);
         tcp.tcpNodelay(true);
         tcp.logDetails(false);
         tcp.enableSuspectEvents(true);
