@@ -37,7 +37,7 @@ public final class SourcePositions {
 
     /**
      * Completes within about a second if no link has a position to copy for these partitions, and at once if none of them is a mirror.
-     * Fails with {@code UNAVAILABLE} while a position is yet to be copied, or the source cannot tell.
+     * Fails with {@code OVERLOADED}, like a coordinator that is loading, while a position is yet to be copied or the source cannot tell.
      *
      * @param image the metadata from before the caller looked for the positions, so that a promotion in between is not missed
      * @param type {@link GroupType#SHARE} for a queue's positions, and any other type for committed offsets

@@ -27,8 +27,10 @@ import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The handlers of groups: they find the group's coordinator and pass on. */
 final class GroupHandlers {
@@ -100,23 +102,30 @@ final class GroupHandlers {
                 (LeaveGroup r, RequestContext c) -> coordinator(r.group()).leave(r, c));
     }
 
-    /** A consumer takes a missing offset as the signal to reset, so it is only reported once no link is about to copy one. */
     private CompletableFuture<FetchOffsets.Result> fetch(FetchOffsets request) {
         ClusterImage before = image.get();
         return coordinator(request.group())
                 .fetch(request)
-                .thenCompose(found -> sources.confirmNone(
-                                before, GroupType.CONSUMER, request.group(), missing(request, found))
-                        .thenApply(_ -> found))
+                .thenCompose(found -> confirmMissing(request, found, before))
                 .thenCompose(recovered::correct)
                 .thenApply(offsets -> ForeignEpochs.drop(offsets, image.get()));
     }
 
-    private static List<TopicPartition> missing(FetchOffsets request, FetchOffsets.Result found) {
-        return request.partitions().orElse(List.of()).stream()
-                .filter(each ->
-                        !found.offsets().containsKey(each) && !found.unstable().contains(each))
-                .toList();
+    /**
+     * A consumer resets its position when an offset is missing, so that is only reported once no link is about to copy one. Until then the
+     * partition is unstable for clients that understand this, because librdkafka gives up after an error for the whole group.
+     */
+    private CompletableFuture<FetchOffsets.Result> confirmMissing(
+            FetchOffsets request, FetchOffsets.Result found, ClusterImage before) {
+        Set<TopicPartition> missing = request.partitions().orElse(List.of()).stream()
+                .filter(each -> !found.offsets().containsKey(each))
+                .collect(Collectors.toSet());
+        CompletableFuture<FetchOffsets.Result> confirmed = sources.confirmNone(
+                        before, GroupType.CONSUMER, request.group(), missing)
+                .thenApply(_ -> found);
+        return request.stable()
+                ? confirmed.exceptionally(_ -> new FetchOffsets.Result(found.offsets(), missing))
+                : confirmed;
     }
 
     private FindCoordinator.Result find(FindCoordinator request, RequestContext context) throws InterruptedException {

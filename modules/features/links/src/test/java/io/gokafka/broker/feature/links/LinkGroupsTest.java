@@ -167,6 +167,10 @@ final class LinkGroupsTest {
             assertContains(
                     "waiting for link 'old'",
                     cluster.refusal(startOf("billing")).message());
+            assertEquals(
+                    Set.of(FIRST),
+                    cluster.retry(new FetchOffsets("billing", Optional.of(List.of(FIRST)), Optional.empty(), true))
+                            .unstable());
             try (QueueConsumer worker = client.queueConsumer(QueueConfig.of("mailer", FIRST.topic()))) {
                 Await.until("the worker has joined", () -> {
                     assertEquals(List.of(), worker.receive(10, Duration.ofMillis(200)));

@@ -181,7 +181,7 @@ final class ShareServices {
         throw kernel.failures().toRequestException(new ConsensusException.NotLeader(leader));
     }
 
-    /** Blocks briefly. Throws {@code UNAVAILABLE} while a link may still copy the group's position in a partition. */
+    /** Blocks briefly. Throws {@code OVERLOADED} while a link may still copy the group's position in a partition. */
     void confirmNoSourcePosition(ClusterImage image, String group, TopicPartition partition)
             throws InterruptedException {
         var _ = kernel.caller().committed(sources.confirmNone(image, GroupType.SHARE, group, List.of(partition)));

@@ -97,7 +97,7 @@ final class EarlyGroups implements SourcePositions.Check {
                 .thenAccept(found -> {
                     if (!found.problem().isEmpty() || !Collections.disjoint(found.partitions(), partitions)) {
                         throw new RequestException(
-                                ErrorCode.UNAVAILABLE,
+                                ErrorCode.OVERLOADED,
                                 "group '" + Printable.text(key.group()) + "' is waiting for link '" + link.name()
                                         + "' to copy its offsets"
                                         + (found.problem().isEmpty() ? "" : ": " + found.problem()));
