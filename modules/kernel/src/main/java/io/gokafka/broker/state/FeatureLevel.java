@@ -89,7 +89,7 @@ public enum FeatureLevel {
     JGROUPS_RAFT(18, Map.of()),
 
     /**
-     * Restored offsets are marked, so that a stale consumer position cannot overwrite them. A change of a queue's ordering keeps workers out
+     * Restored offsets are marked, so that a member that has left cannot overwrite them. A change of a queue's ordering keeps workers out
      * across a coordinator failover.
      */
     RESTORED_OFFSETS(19, Map.of()),

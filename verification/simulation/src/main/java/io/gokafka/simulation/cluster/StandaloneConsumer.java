@@ -6,9 +6,11 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.simulation.invariant.Violation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.Optional;
 final class StandaloneConsumer {
     private static final String GROUP = "standalone";
     private static final TopicPartition PARTITION = new TopicPartition(Workload.TOPICS.getFirst(), 0);
+    private static final String FORMER_MEMBER = "gone";
     private static final long BACKED_UP = 0;
 
     private final Operator calls;
@@ -49,6 +52,7 @@ final class StandaloneConsumer {
         }
         checkNoOffsetIsReused();
         expect(BACKED_UP);
+        joinAndLeave();
         BrokersRun.await(this::commitAfterLeaving);
         expect(BACKED_UP);
         var _ = calls.answer(commit(Optional.empty(), position));
@@ -68,9 +72,24 @@ final class StandaloneConsumer {
                 .offset();
     }
 
+    private void joinAndLeave() throws InterruptedException {
+        var _ = calls.answer(heartbeat(GroupHeartbeat.JOIN));
+        calls.insist(heartbeat(GroupHeartbeat.LEAVE), ErrorCode.UNKNOWN_MEMBER);
+    }
+
+    private static GroupHeartbeat heartbeat(int epoch) {
+        return new GroupHeartbeat(
+                GROUP,
+                FORMER_MEMBER,
+                epoch,
+                Duration.ofMinutes(1),
+                Optional.of(List.of(PARTITION.topic())),
+                Optional.of(List.of()));
+    }
+
     private Optional<String> commitAfterLeaving() throws InterruptedException {
         try {
-            var _ = calls.askCoordinator(commit(Optional.of(new CommitOffsets.Member("gone", -1)), position));
+            var _ = calls.askCoordinator(commit(Optional.of(new CommitOffsets.Member(FORMER_MEMBER, -1)), position));
         } catch (RequestException e) {
             return e.code() == ErrorCode.UNKNOWN_MEMBER
                     ? Optional.empty()

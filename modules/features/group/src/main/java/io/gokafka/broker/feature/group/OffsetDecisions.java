@@ -155,10 +155,11 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
 
     /**
      * Java's consumer commits with its member ID but no epoch once it has left the group. That position may be from before a restore, and would keep
-     * the group from replaying.
+     * the group from replaying. librdkafka sends the same when it uses {@code assign()}, so a group that never had members accepts it.
      */
     private void refuseFormerMember(Group group, CommitOffsets request) {
-        if (request.member().filter(member -> member.epoch() < 0).isEmpty()) {
+        boolean hadMembers = group.header().epoch() > 0 || group.classic().isPresent();
+        if (!hadMembers || request.member().filter(member -> member.epoch() < 0).isEmpty()) {
             return;
         }
         for (TopicPartition partition : request.offsets().keySet()) {
@@ -167,7 +168,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
                 throw new RequestException(
                         ErrorCode.UNKNOWN_MEMBER,
                         "the offset for " + partition + " was restored, and this consumer has left group "
-                                + group.name() + "; rejoin the group");
+                                + group.name() + "; rejoin the group, or run 'gokafka groups reset --to-backup'");
             }
         }
     }

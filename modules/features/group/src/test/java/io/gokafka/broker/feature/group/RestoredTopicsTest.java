@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.DeleteGroup;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
@@ -101,6 +102,21 @@ final class RestoredTopicsTest {
         leaveAfterTheRestore();
         result(world.commit(Optional.empty(), ZERO, OLD_POSITION));
         assertEquals(OLD_POSITION, committed());
+    }
+
+    /** With {@code group.protocol=consumer}, librdkafka sends a member ID even if it only uses {@code assign()}. */
+    @Test
+    void aMemberIdIsIgnoredInAGroupThatNeverHadMembers() {
+        leaveAfterTheRestore();
+        result(world.coordinator().delete(new DeleteGroup(GroupWorld.GROUP)));
+        importInto("restored", OffsetImport.Source.RESTORE);
+        TopicPartition partition = new TopicPartition("restored", 0);
+
+        result(world.commit(Optional.of(new CommitOffsets.Member("never-joined", -1)), partition, RESTORED + 1));
+
+        assertEquals(
+                RESTORED + 1,
+                Objects.requireNonNull(world.offsets().get(partition)).offset());
     }
 
     @Test
