@@ -1,5 +1,6 @@
 package io.gokafka.simulation;
 
+import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +25,24 @@ class SimulationTest {
         }
         assertTrue(committed > 20L * SEEDS, "and something is done");
         assertEquals(waitsBefore, waits(), "without waiting in real time");
+    }
+
+    @Test
+    void jgroupsRaftLosesNoRecordWhileAnIntactCopyExists() {
+        corruptFsyncedBytes(Engine.JGROUPS_RAFT);
+    }
+
+    @Test
+    void builtinLosesNoRecordWhileAnIntactCopyExists() {
+        corruptFsyncedBytes(Engine.BUILTIN);
+    }
+
+    /** These seeds combine corruption with power cuts and whatever else their scenarios have. */
+    private static void corruptFsyncedBytes(Engine engine) {
+        long committed = LongStream.range(0, SEEDS / 10)
+                .map(round -> new Simulation(7 * (FIRST + SEEDS + round) + 2, engine).run().committed())
+                .sum();
+        assertTrue(committed > 0);
     }
 
     /** Each of them has shown a fault, in the scenarios as they are. */

@@ -1,8 +1,11 @@
 package io.gokafka.api.storage;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import io.gokafka.api.record.BatchStream;
 import io.gokafka.api.record.InvalidBatchException;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -16,6 +19,14 @@ import java.util.Optional;
  */
 public final class EntryVerifier {
     private static final long GONE = -1;
+
+    /** Small enough to stay in the CPU's cache between the read and the checksum. */
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    /** The operating system reads into a direct buffer with one copy. When all are in use, a read takes a heap buffer instead of waiting. */
+    private static final Queue<ByteBuffer> CHUNKS = Stream.generate(() -> ByteBuffer.allocateDirect(CHUNK_BYTES))
+            .limit(Math.min(2L * Runtime.getRuntime().availableProcessors(), 32))
+            .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
 
     private final PartitionLog log;
     private final BatchStream stream = new BatchStream(this::batch);
@@ -47,7 +58,9 @@ public final class EntryVerifier {
         }
         try (LogSlice slice = read.get().slice()) {
             ByteBuffer bytes = slice.toBuffer();
-            new EntryVerifier(log, read.get().first()).verify(LogSlice.of(bytes));
+            EntryVerifier verifier = new EntryVerifier(log, read.get().first());
+            verifier.accept(bytes.duplicate());
+            verifier.finish();
             return new EntryRun(read.get().first().index(), bytes);
         }
     }
@@ -69,21 +82,32 @@ public final class EntryVerifier {
      * @throws StorageException if they cannot be read
      */
     public void verify(LogSlice slice) {
+        ByteBuffer pooled = CHUNKS.poll();
+        ByteBuffer chunk = pooled != null ? pooled : ByteBuffer.allocate(Math.min(CHUNK_BYTES, slice.size()));
         try {
-            for (long at = 0; at < slice.size(); ) {
-                long sent = slice.transferTo(at, slice.size() - at, stream);
-                if (sent <= 0) {
-                    throw new InvalidBatchException("unexpected end of data");
-                }
-                at += sent;
+            for (int at = 0; at < slice.size(); at += chunk.limit()) {
+                slice.read(at, chunk.clear().limit(Math.min(chunk.capacity(), slice.size() - at)));
+                accept(chunk.flip());
             }
-            if (!stream.isBetweenBatches()) {
-                throw new InvalidBatchException("it ends in the middle of a batch");
+            finish();
+        } finally {
+            if (pooled != null) {
+                CHUNKS.add(pooled);
             }
+        }
+    }
+
+    private void accept(ByteBuffer bytes) {
+        try {
+            stream.write(bytes);
         } catch (InvalidBatchException e) {
             throw damaged(String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw new StorageException("cannot read entry " + index, e);
+        }
+    }
+
+    private void finish() {
+        if (!stream.isBetweenBatches()) {
+            throw damaged("it ends in the middle of a batch");
         }
     }
 

@@ -33,6 +33,17 @@ public interface LogSlice extends AutoCloseable {
     long transferTo(long position, long count, WritableByteChannel target) throws IOException;
 
     /**
+     * Copies bytes into a buffer until it is full, and advances its position. A storage engine should override this to read straight into
+     * the buffer, because the broker verifies everything that it serves through this method.
+     *
+     * @param position the first byte to copy, from 0; the slice must have enough bytes after it
+     * @throws StorageException if reading fails
+     */
+    default void read(int position, ByteBuffer into) {
+        SliceCopy.fill(this, position, into);
+    }
+
+    /**
      * All the bytes, in memory. The buffer stays valid after the slice is closed.
      *
      * @throws StorageException if reading fails

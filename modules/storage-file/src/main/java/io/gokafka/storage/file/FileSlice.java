@@ -125,18 +125,27 @@ final class FileSlice implements LogSlice {
 
     @Override
     public ByteBuffer toBuffer() {
-        checkOpen();
         ByteBuffer bytes = ByteBuffer.allocate(size);
-        int position = 0;
+        read(0, bytes);
+        return bytes.flip();
+    }
+
+    @Override
+    public void read(int position, ByteBuffer into) {
+        checkOpen();
+        int within = position;
         for (Part part : parts) {
-            try {
-                read(part, 0, bytes.slice(position, part.size()));
-            } catch (IOException e) {
-                throw new StorageException("cannot read " + part.segment().path(), e);
+            int count = Math.min(into.remaining(), part.size() - within);
+            if (count > 0) {
+                try {
+                    read(part, within, into.slice(into.position(), count));
+                } catch (IOException e) {
+                    throw new StorageException("cannot read " + part.segment().path(), e);
+                }
+                into.position(into.position() + count);
             }
-            position += part.size();
+            within = Math.max(0, within - part.size());
         }
-        return bytes;
     }
 
     /** Missing bytes mean corruption if the segment is still part of the log, because then the log did not truncate or delete it itself. */

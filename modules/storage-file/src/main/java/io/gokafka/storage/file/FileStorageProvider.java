@@ -62,8 +62,8 @@ public final class FileStorageProvider implements StorageProvider {
             JournalReplay.Result replay = JournalReplay.run(directories, shared, _ -> true);
             DoubtfulTails.ofJournal(directories, replay.doubtfulTails());
             JournalFiles.delete(context.directory());
-            if (replay.isCorrupt()) { // or a power loss could restore the corrupt journal and cost the logs their new
-                // votes
+            if (replay.isCorrupt()) {
+                // Otherwise a power loss could restore the corrupt journal and cost the logs their new votes.
                 DiskFiles.syncDirectory(context.directory());
             }
         } catch (IOException | StorageException e) {

@@ -60,7 +60,7 @@ public final class PartitionReader {
     private final LogView view;
     private final TierReader tier;
     private final PartitionSearch search;
-    private final CheckedOffsets checked;
+    private final InstantSource clock;
     private final NextRecord nextRecord;
     private final DeliveryDelay delay;
     private volatile boolean isTieringOn;
@@ -79,7 +79,7 @@ public final class PartitionReader {
         this.replica = replica;
         this.view = view;
         this.search = new PartitionSearch(replica, view, tier);
-        this.checked = new CheckedOffsets(clock, replica.log().bounds().endOffset());
+        this.clock = clock;
         this.nextRecord = new NextRecord(replica.log(), view::compactedTo);
         this.delay = new DeliveryDelay(replica, view::localStart, clock);
     }
@@ -175,7 +175,7 @@ public final class PartitionReader {
     }
 
     /**
-     * Reads committed batches, and verifies those that were not recently appended or verified. The read begins at the next batch with
+     * Reads committed batches and verifies them, because not every client does. The read begins at the next batch with
      * records. If there is none, the last batch is returned, so that a client can advance.
      *
      * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the offset is below the start, or beyond the end of a proven leader;
@@ -235,7 +235,6 @@ public final class PartitionReader {
     }
 
     private LogSlice readBelow(long limit, long offset, int maxBytes, Isolation isolation) {
-        LogBounds bounds = replica.log().bounds();
         if (offset >= limit) {
             return LogSlice.EMPTY; // a replica may know a lower high watermark than another that the client read from
         }
@@ -246,18 +245,14 @@ public final class PartitionReader {
                 long to = isolation == Isolation.READ_COMMITTED
                         ? Math.min(limit, view.abortMarkerFrom(from, MAX_ABORTED_PER_READ))
                         : limit;
-                return watched(read(from, checked.at(from, bounds.endOffset()), to, maxBytes), offset, compactedAway);
+                PartitionLog log = replica.log();
+                return PlacedSlice.of(() -> log.entryAtOffset(from), () -> log.read(from, to, maxBytes))
+                        .map(read -> verified(read, offset, compactedAway))
+                        .orElse(LogSlice.EMPTY);
             } catch (OffsetOutOfRangeException e) {
                 throw isTiered(offset) ? movedToTier() : outOfRange(offset);
             }
         });
-    }
-
-    private LogSlice read(long offset, CheckedOffsets.Part part, long limit, int maxBytes) {
-        long end = Math.min(limit, part.end());
-        LogSlice slice = part.good() ? replica.log().read(offset, end, maxBytes) : checked(offset, end, maxBytes);
-        // The slice is empty when the log was rewritten since, and a batch now crosses the part's end.
-        return slice.size() == 0 ? checked(offset, limit, maxBytes) : slice;
     }
 
     /**
@@ -278,10 +273,10 @@ public final class PartitionReader {
         if (offset < logStartOffset()) {
             throw outOfRange(offset);
         }
-        if (records instanceof WatchedSlice read && read.from() < view.tier().localStart()) {
+        if (records instanceof VerifiedSlice read && read.from() < view.tier().localStart()) {
             throw movedToTier(); // the table has forgotten the aborted transactions below that offset
         }
-        if (records instanceof WatchedSlice read
+        if (records instanceof VerifiedSlice read
                 && view.compactedAwayBelow() > Math.max(offset, read.compactedAwayBelow())) {
             // The records may be from before a compaction whose aborted transactions are forgotten by now.
             throw new RequestException(ErrorCode.NO_LEADER, "the records were compacted during the read; try again");
@@ -325,28 +320,15 @@ public final class PartitionReader {
         return offset > replica.log().bounds().endOffset();
     }
 
-    private LogSlice checked(long offset, long limit, int maxBytes) {
-        PartitionLog log = replica.log();
-        Optional<PlacedSlice> read =
-                PlacedSlice.of(() -> log.entryAtOffset(offset), () -> log.read(offset, limit, maxBytes));
-        if (read.isEmpty()) {
-            return LogSlice.EMPTY;
-        }
-        LogSlice slice = read.get().slice();
+    private LogSlice verified(PlacedSlice read, long from, long compactedAway) {
+        VerifiedSlice slice = new VerifiedSlice(replica.log(), read, clock, this::stop, from, compactedAway);
         try {
-            EntryVerifier verifier = new EntryVerifier(log, read.get().first());
-            verifier.verify(slice);
-            checked.add(read.get().first().baseOffset(), verifier.nextOffset());
+            slice.verify();
             return slice;
         } catch (RuntimeException e) {
             slice.close();
             throw e;
         }
-    }
-
-    /** An unverified slice is only read while it is being sent, and corruption found at that point must still stop the replica. */
-    private LogSlice watched(LogSlice slice, long from, long compactedAway) {
-        return slice.size() == 0 ? slice : new WatchedSlice(slice, this::stop, from, compactedAway);
     }
 
     /** Runs a read. Corruption stops the replica, so that the log can be repaired and clients look for another leader. */

@@ -6,7 +6,6 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.broker.codec.BufferChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -57,8 +56,6 @@ public final class SliceHeaders implements Iterator<BatchHeader> {
             return header;
         } catch (InvalidBatchException e) {
             throw new CorruptLogException("the data read is corrupt at byte " + position + ": " + e.getMessage());
-        } catch (IOException e) {
-            throw new StorageException("cannot read a batch header", e);
         }
     }
 
@@ -76,14 +73,8 @@ public final class SliceHeaders implements Iterator<BatchHeader> {
         }
     }
 
-    private void fill(int bytes) throws IOException {
+    private void fill(int bytes) {
         windowStart = position;
-        window.clear().limit(bytes);
-        WritableByteChannel target = new BufferChannel(window);
-        while (window.hasRemaining()) {
-            if (slice.transferTo((long) windowStart + window.position(), window.remaining(), target) <= 0) {
-                throw new InvalidBatchException("unexpected end of data");
-            }
-        }
+        slice.read(windowStart, window.clear().limit(bytes));
     }
 }

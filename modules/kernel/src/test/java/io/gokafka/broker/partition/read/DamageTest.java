@@ -48,7 +48,7 @@ final class DamageTest {
         for (int i = 0; i < 20; i++) {
             world.produced(plain("value " + i));
         }
-        world.restart(); // what it appends itself it knows to be good
+        world.restart();
     }
 
     @AfterEach
@@ -107,8 +107,7 @@ final class DamageTest {
     }
 
     @Test
-    void soDoThoseThatCannotBeReadWhenTheyAreSentWithoutAnotherCheck() throws Exception {
-        reader().read(0, 100_000).close();
+    void soDoThoseThatCannotBeReadWhenTheyAreSent() throws Exception {
         for (boolean copied : new boolean[] {false, true}) {
             try (LogSlice slice = reader().read(0, 100_000)) {
                 faults = Faults.whenReadFails();
@@ -133,11 +132,23 @@ final class DamageTest {
     }
 
     @Test
-    void whatWasReadAndFoundGoodIsReadWithoutAnotherCheckForAWhile() throws Exception {
-        reader().read(0, 100_000).close();
-        DamagedFiles.flipABit(folder, "value 7");
-        reader().read(0, 100_000).close();
-        world.advance(CheckedOffsets.REMEMBERED.plusMillis(1));
-        assertEquals(ErrorCode.NO_LEADER, refusal(0));
+    void whatWasJustWrittenAndReadIsVerifiedToo() throws Exception {
+        world.produced(plain("the newest"));
+        reader().read(20, 100_000).close();
+        DamagedFiles.flipABit(folder, "the newest");
+
+        assertEquals(ErrorCode.NO_LEADER, refusal(20));
+    }
+
+    @Test
+    void whatWaitedForASlowClientIsVerifiedAgain() throws Exception {
+        try (LogSlice slice = reader().read(0, 100_000)) {
+            DamagedFiles.flipABit(folder, "value 7");
+            world.advance(VerifiedSlice.CACHED.plusMillis(1));
+
+            assertThrows(
+                    CorruptLogException.class,
+                    () -> slice.transferTo(0, slice.size(), Channels.newChannel(OutputStream.nullOutputStream())));
+        }
     }
 }

@@ -56,7 +56,7 @@ final class ExtentSlice implements LogSlice {
                 gathered = gathered == null ? ByteBuffer.allocate(Math.min(to - at, GATHER_BYTES)) : gathered;
                 wanted = Math.min(to - at, GATHER_BYTES);
                 wanted = takesFiles ? beforeLarge(extent, at + wanted) - at : wanted;
-                read(at, gathered.slice(0, wanted));
+                fill(at, gathered.slice(0, wanted));
                 sent = target.write(gathered.slice(0, wanted));
             }
             at += (int) sent;
@@ -88,12 +88,19 @@ final class ExtentSlice implements LogSlice {
     public ByteBuffer toBuffer() {
         checkOpen();
         ByteBuffer bytes = ByteBuffer.allocate(size());
-        read(0, bytes);
+        fill(0, bytes);
         return bytes;
     }
 
+    @Override
+    public void read(int position, ByteBuffer into) {
+        checkOpen();
+        fill(position, into.slice());
+        into.position(into.limit());
+    }
+
     /** Fills a buffer from 0 to its limit. Extents that lie close together take one read. */
-    private void read(int from, ByteBuffer into) {
+    private void fill(int from, ByteBuffer into) {
         int to = from + into.limit();
         ByteBuffer span = null;
         for (int at = from; at < to; ) {

@@ -150,6 +150,10 @@ public interface ReadRules extends HasStorage {
                 int expected = Math.min(200, slice.size() - from);
                 assertEquals(expected, taken);
                 assertEquals(all.slice(from, expected), ByteBuffer.wrap(sent.toByteArray()));
+
+                ByteBuffer copied = ByteBuffer.allocateDirect(3 + expected).position(3);
+                slice.read(from, copied);
+                assertEquals(all.slice(from, expected), copied.flip().position(3));
             }
         }
     }

@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.share;
 import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.broker.codec.BufferChannel;
 import io.gokafka.broker.partition.read.StoredBatches;
 import java.io.EOFException;
 import java.io.IOException;
@@ -106,15 +105,7 @@ final class AcquiredBatches implements LogSlice {
     @Override
     public ByteBuffer toBuffer() {
         ByteBuffer bytes = ByteBuffer.allocate(size);
-        try {
-            while (bytes.hasRemaining()) {
-                if (transferTo(bytes.position(), bytes.remaining(), new BufferChannel(bytes)) == 0) {
-                    throw new EOFException();
-                }
-            }
-        } catch (IOException e) {
-            throw new StorageException("cannot read the batches for a share fetch", e);
-        }
+        read(0, bytes);
         return bytes.flip();
     }
 
