@@ -1,11 +1,11 @@
 package io.gokafka.simulation;
 
-import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,9 @@ class SimulationTest {
     /** These seeds combine corruption with power cuts and whatever else their scenarios have. */
     private static void corruptFsyncedBytes(Engine engine) {
         long committed = LongStream.range(0, SEEDS / 10)
-                .map(round -> new Simulation(7 * (FIRST + SEEDS + round) + 2, engine).run().committed())
+                .map(round -> new Simulation(7 * (FIRST + SEEDS + round) + 2, engine)
+                        .run()
+                        .committed())
                 .sum();
         assertTrue(committed > 0);
     }

@@ -1,13 +1,13 @@
 package io.gokafka.api.storage;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
 import io.gokafka.api.record.BatchStream;
 import io.gokafka.api.record.InvalidBatchException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Verifies that consecutive entries read from a log are what was written. Each batch must match its checksum. Since the checksum covers

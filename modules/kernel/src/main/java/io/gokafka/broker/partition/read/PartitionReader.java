@@ -9,8 +9,6 @@ import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.EntryVerifier;
-import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.NotIndexedException;
 import io.gokafka.api.storage.OffsetOutOfRangeException;

@@ -5,10 +5,7 @@ import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.api.storage.StorageException;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.WritableByteChannel;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 

@@ -2,9 +2,7 @@ package io.gokafka.broker.feature.share;
 
 import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.api.storage.StorageException;
 import io.gokafka.broker.partition.read.StoredBatches;
-import java.io.EOFException;
 import java.io.IOException;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
