@@ -40,7 +40,7 @@ boot_jars() {
 
 # Prints the files of the manual, the examples and the .proto files, relative to the repository's root.
 manual_files() {
-  (cd "$root" && find docs examples modules/transport-grpc-proto/src/main/proto \
+  (cd "$root" && find CHANGELOG.md docs examples modules/transport-grpc-proto/src/main/proto \
     \( -name target -o -name node_modules -o -name __pycache__ -o -name '.?*' \) \
     -prune -o -type f -print | LC_ALL=C sort)
 }

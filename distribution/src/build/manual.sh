@@ -1,5 +1,5 @@
 #!/bin/sh
-# Puts the manual, the examples and the .proto files into an image, in place of the earlier ones: manual.sh IMAGE
+# Puts the manual, the changelog, the examples and the .proto files into an image, in place of the earlier ones: manual.sh IMAGE
 set -eu
 . "$(dirname "$0")/common.sh"
 image=$(cd "$1" && pwd -P)
@@ -12,4 +12,4 @@ mv "$protos" proto
 rm -r modules
 
 find . -type f -o -type d | awk -v protos="$protos" -f "$scripts/links.awk"
-chmod -R u+rwX,go+rX,go-w docs examples proto
+chmod -R u+rwX,go+rX,go-w CHANGELOG.md docs examples proto

@@ -20,7 +20,7 @@ cp "$root/distribution/src/windows/README.md" "$home/"
 # Unlike the image's modules, these jars have the codecs' libraries for Windows.
 boot_jars | while read -r file; do cp "$file" "$home/boot/"; done
 cp "$image/conf/gokafka.properties" "$home/conf/"
-for part in plugins docs examples sdk proto monitoring LICENSE NOTICE; do cp -R "$image/$part" "$home/"; done
+for part in plugins docs examples sdk proto monitoring CHANGELOG.md LICENSE NOTICE; do cp -R "$image/$part" "$home/"; done
 # Only the file storage is tested against Windows' rules for open files.
 rm -r "$home/plugins/storage-rocksdb"
 "$JAVA_HOME/bin/jar" --create --no-manifest --file "$archive" -C "$work" "gokafka-$version"

@@ -30,7 +30,7 @@ public final class IntegrityKeys {
     public static final ConfigKey<Boolean> METADATA_ACCEPT_LOSS = ConfigKey.flag(
             "metadata-accept-loss",
             false,
-            "Allows this broker's metadata replica to vote again after its journal was damaged. The most recent metadata changes may be lost. Set it for a single start, and only if no metadata leader can be elected.");
+            "Allows this broker's metadata replica to vote again after it has lost writes to a damaged journal or a power loss. The most recent metadata changes may be lost. Set it for a single start, and only if no metadata leader can be elected.");
 
     public static final ConfigKey<Duration> DISK_STALL_TIMEOUT = ConfigKey.duration(
             "disk-stall-timeout",
