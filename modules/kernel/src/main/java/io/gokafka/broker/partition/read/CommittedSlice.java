@@ -5,8 +5,6 @@ import io.gokafka.api.record.Hole;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.api.storage.StorageException;
-import io.gokafka.broker.codec.BufferChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -106,15 +104,7 @@ public final class CommittedSlice implements LogSlice {
     @Override
     public ByteBuffer toBuffer() {
         ByteBuffer bytes = ByteBuffer.allocate(size);
-        try {
-            while (bytes.hasRemaining()) {
-                if (transferTo(bytes.position(), bytes.remaining(), new BufferChannel(bytes)) <= 0) {
-                    throw new IOException("unexpected end of data");
-                }
-            }
-        } catch (IOException e) {
-            throw new StorageException("cannot read batches", e);
-        }
+        read(0, bytes);
         return bytes.flip();
     }
 

@@ -7,9 +7,10 @@ import io.gokafka.api.record.RecordBatchBuilder;
 import io.gokafka.api.record.TransactionMarker;
 import io.gokafka.api.request.AbortedTransaction;
 import io.gokafka.api.storage.LogSlice;
-import io.gokafka.broker.codec.BufferChannel;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,9 @@ final class CommittedSliceTest {
         ByteBuffer inPieces = ByteBuffer.allocate(slice.size());
         while (inPieces.hasRemaining()) {
             int wanted = Math.min(50, inPieces.remaining());
-            assertEquals(wanted, slice.transferTo(inPieces.position(), 50, new BufferChannel(inPieces)));
+            ByteArrayOutputStream piece = new ByteArrayOutputStream();
+            assertEquals(wanted, slice.transferTo(inPieces.position(), 50, Channels.newChannel(piece)));
+            inPieces.put(piece.toByteArray());
         }
         assertEquals(slice.toBuffer(), inPieces.flip());
     }
