@@ -35,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A compacted topic of unmodified clients, on brokers that are down, and die, while it is compacted. */
 @Tag("ci")
@@ -92,6 +94,51 @@ class CompactionIT {
                 awaitSameByTheShell(kafka, topic, node);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jgroups-raft", "builtin"})
+    @Tag("long")
+    void aDeletedValueDoesNotReturnWithAReplicaThatMovedAwayAndBackWhileItWasDown(String consensus) throws Exception {
+        try (TestCluster cluster =
+                        TestCluster.ofThree(directory, "retention-check-interval=100ms", "consensus=" + consensus);
+                GokafkaClient client = cluster.connect()) {
+            Kafka kafka = Kafka.of(cluster);
+            String topic = kafka.topic(
+                    1, Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "1", "delete.retention.ms", "0"));
+            TopicPartition partition = new TopicPartition(topic, 0);
+            BrokerNode away = follower(cluster, topic);
+            List<BrokerId> all = cluster.nodes().stream()
+                    .map(node -> new BrokerId(node.id()))
+                    .toList();
+            List<BrokerId> others =
+                    all.stream().filter(id -> !id.value().equals(away.id())).toList();
+            try (KafkaProducer<String, String> producer = kafka.producer()) {
+                Kafka.get(producer.send(new ProducerRecord<>(topic, 0, "deleted", "value")));
+                lead(cluster, topic, away); // proves that it has the value
+                away.kill();
+                client.partitions().move(partition, others);
+                Kafka.get(producer.send(new ProducerRecord<>(topic, 0, "deleted", null)));
+                Await.until("the tombstone is removed", Kafka.TIMEOUT, () -> {
+                    Kafka.get(producer.send(new ProducerRecord<>(topic, 0, "kept", "value")));
+                    return keys(kafka, topic).equals(List.of("kept"));
+                });
+            }
+            client.partitions().move(partition, all);
+            away.start();
+            cluster.awaitReady(away);
+            cluster.awaitInSync(away);
+            lead(cluster, topic, away);
+            assertEquals(List.of("kept"), keys(kafka, topic));
+            assertTrue(away.logText().contains("again from the start"), away::logText);
+        }
+    }
+
+    private static List<String> keys(Kafka kafka, String topic) {
+        return Reading.all(kafka, topic, 0).stream()
+                .map(ConsumerRecord::key)
+                .distinct()
+                .toList();
     }
 
     /** The Java client, which the shell's command uses, goes over the holes, from record to record and to the end. */

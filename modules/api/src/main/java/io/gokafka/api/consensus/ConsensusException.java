@@ -64,12 +64,25 @@ public abstract sealed class ConsensusException extends RuntimeException {
      * The leader's log differs from the committed part of this replica's log, because the group continued without it
      * ({@link ReplicaGroup#leadAlone}). This is the cause of the replica's failure; it can rejoin with an empty log.
      */
-    public static final class Diverged extends ConsensusException {
+    public static sealed class Diverged extends ConsensusException {
         private static final long serialVersionUID = 1L;
 
         /** Creates an exception that says where the logs differ. */
         public Diverged(String message) {
             super(message, null);
+        }
+    }
+
+    /**
+     * The replica has missed entries that compaction has since removed ({@link ReplicaListener#purgedBelow}). This is the cause of its
+     * failure. The group has everything that is still valid in its log, so it can rejoin with an empty one.
+     */
+    public static final class Outdated extends Diverged {
+        private static final long serialVersionUID = 1L;
+
+        /** Creates an exception that says what the replica has missed. */
+        public Outdated(String message) {
+            super(message);
         }
     }
 

@@ -74,6 +74,15 @@ public interface ReplicaListener {
         return true;
     }
 
+    /**
+     * The offset below which compaction may have removed tombstones and transaction markers, or 0. Called on a leader. A follower whose
+     * log ends below it would keep deleted values, so it must fail with {@link ConsensusException.Outdated} instead of appending, unless
+     * it began its copy at this value.
+     */
+    default long purgedBelow() {
+        return 0;
+    }
+
     /** The replica has stopped permanently, because continuing might lose data or expose wrong data. */
     void onFailure(Throwable fault);
 }

@@ -307,7 +307,7 @@ public final class PartitionHost implements AutoCloseable {
     /** Quarantines the log and opens an empty one. This replica loses acknowledged records, so it must not assume that the group is new. */
     private boolean openAnew(
             ClusterImage.Topic topic, PartitionKey key, Optional<HostedPartition> stopped, Throwable damage) {
-        faults.markLost(key);
+        faults.markLost(key, damage);
         Runnable job = () -> {
             repairs.setAside(ClusterImage.logId(topic, key.partition()), damage);
             opening.open(topic, key, () -> false);

@@ -5,7 +5,9 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.partition.HostedPartition;
+import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
@@ -72,6 +74,10 @@ final class PartitionOpening {
                 replica.begun();
             }
             replica.handBackIf(voter -> transfers.mayHandBack(key, voter));
+            if (partition instanceof Partition log) {
+                replica.setPurgedBelow(
+                        () -> metadata.image().level().includes(FeatureLevel.REMOVALS) ? log.purgedBelow() : 0);
+            }
             hosted.add(key, partition);
             replica.addListener(hosted.changedPartitions().listenerFor(key));
             replica.addFaultListener(fault -> onFault.accept(key, fault));

@@ -96,8 +96,13 @@ public final class Repairs {
         return true;
     }
 
-    /** Quarantines a closed log. */
+    /** Quarantines a closed log. One that is merely outdated is deleted, because it holds nothing of its own but deleted values. */
     public void setAside(LogId id, Throwable damage) {
+        if (damage instanceof ConsensusException.Outdated) {
+            LOG.log(Level.INFO, "Copying {0} again from the start, because {1}", id, damage.getMessage());
+            storage.delete(id);
+            return;
+        }
         if (!isDamage(damage)) {
             keepEnd.accept(id);
         }

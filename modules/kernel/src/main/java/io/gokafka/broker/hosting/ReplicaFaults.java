@@ -1,6 +1,7 @@
 package io.gokafka.broker.hosting;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.api.consensus.ConsensusException;
 import io.gokafka.api.storage.Shortage;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -73,10 +74,11 @@ final class ReplicaFaults {
     }
 
     /** Records that the partition's log is being quarantined. */
-    void markLost(PartitionKey key) {
+    void markLost(PartitionKey key, Throwable cause) {
         lost.add(key);
         waiting.remove(key);
-        absences.begin(key, new Absence("its log was corrupt and is being re-replicated", false));
+        String state = Repairs.isDamage(cause) ? "corrupt" : "outdated";
+        absences.begin(key, new Absence("its log was " + state + " and is being re-replicated", false));
     }
 
     /** Records that the replica is being opened, unless an earlier reason is recorded. {@code isStored} says whether the log exists here. */
@@ -128,6 +130,9 @@ final class ReplicaFaults {
         if (shortage.isPresent()) {
             await(resource(shortage.get()), topic, key, fault, !isLost(key));
             return shortage.get() != Shortage.SPACE || freeSpace.allowsReopening() ? Remedy.OPEN : Remedy.WAIT;
+        }
+        if (fault instanceof ConsensusException.Outdated) { // only a leader reports it, and the disk is not to blame
+            return Remedy.BEGIN_ANEW;
         }
         Remedy remedy = remedyForLog(topic, key, lastTerm, fault);
         if (remedy == Remedy.NONE) {

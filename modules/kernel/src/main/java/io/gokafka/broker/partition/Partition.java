@@ -190,6 +190,11 @@ public final class Partition implements HostedPartition, TopicLog {
         return pins.keepLog() && replica.takesPart();
     }
 
+    /** Like {@link #tombstonesBelow}, but includes marks that a new leader does not yet know to be committed. */
+    public long purgedBelow() {
+        return tracker.compactionHistory().mark().tombstonesBelow();
+    }
+
     @Override
     public long tombstonesBelow() {
         return tracker.compactionMark().tombstonesBelow();

@@ -60,11 +60,7 @@ public final class MessageCodec {
 
     private static void write(RaftMessage message, DataOutputStream out) throws IOException {
         switch (message) {
-            case RaftMessage.AppendEntries m -> {
-                start(out, 1, m.term(), m.seq(), m.prevIndex(), m.prevTerm(), m.commit());
-                out.writeLong(m.count());
-                out.writeBoolean(m.reply());
-            }
+            case RaftMessage.AppendEntries m -> writeAppend(m, out);
             case RaftMessage.AppendAck m -> {
                 start(out, 2, m.term(), m.seq(), m.match());
                 out.writeBoolean(m.voting());
@@ -103,7 +99,7 @@ public final class MessageCodec {
         int type = in.readUnsignedByte();
         long term = in.readLong();
         return switch (type) {
-            case 1 -> readAppend(term, in);
+            case 1, 14 -> readAppend(term, type == 14, in);
             case 2 -> new RaftMessage.AppendAck(term, in.readLong(), in.readLong(), in.readBoolean());
             case 3 -> new RaftMessage.AppendNack(term, in.readLong(), in.readLong());
             case 4 -> readInstall(term, in);
@@ -120,12 +116,22 @@ public final class MessageCodec {
         };
     }
 
-    private static RaftMessage readAppend(long term, DataInputStream in) throws IOException {
+    private static void writeAppend(RaftMessage.AppendEntries m, DataOutputStream out) throws IOException {
+        boolean isPurged = m.purgedBelow() != 0;
+        start(out, isPurged ? 14 : 1, m.term(), m.seq(), m.prevIndex(), m.prevTerm(), m.commit(), m.count());
+        out.writeBoolean(m.reply());
+        if (isPurged) {
+            out.writeLong(m.purgedBelow());
+        }
+    }
+
+    private static RaftMessage readAppend(long term, boolean isPurged, DataInputStream in) throws IOException {
         long seq = in.readLong();
         long prevIndex = in.readLong();
         long prevTerm = in.readLong();
         long commit = in.readLong();
-        return new RaftMessage.AppendEntries(term, seq, prevIndex, prevTerm, in.readLong(), commit, in.readBoolean());
+        return new RaftMessage.AppendEntries(
+                term, seq, prevIndex, prevTerm, in.readLong(), commit, in.readBoolean(), isPurged ? in.readLong() : 0);
     }
 
     private static RaftMessage readBallot(long term, DataInputStream in) throws IOException {

@@ -24,9 +24,24 @@ public sealed interface RaftMessage {
      * @param commit the leader's commit index; 0 until an entry of its term is committed, and while it is withheld from a possibly blank
      *     replica
      * @param reply whether the follower must respond even if the logs match and no entry is new
+     * @param purgedBelow see {@link io.gokafka.api.consensus.ReplicaListener#purgedBelow}; 0 if the entries cannot have been compacted
      */
-    record AppendEntries(long term, long seq, long prevIndex, long prevTerm, long count, long commit, boolean reply)
-            implements RaftMessage {}
+    record AppendEntries(
+            long term,
+            long seq,
+            long prevIndex,
+            long prevTerm,
+            long count,
+            long commit,
+            boolean reply,
+            long purgedBelow)
+            implements RaftMessage {
+        /** A message without entries, or with entries as they were first appended. */
+        public AppendEntries(
+                long term, long seq, long prevIndex, long prevTerm, long count, long commit, boolean reply) {
+            this(term, seq, prevIndex, prevTerm, count, commit, reply, 0);
+        }
+    }
 
     /**
      * The follower's log matches the leader's log up to an index.

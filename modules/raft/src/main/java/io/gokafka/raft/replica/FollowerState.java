@@ -72,7 +72,7 @@ final class FollowerState {
         NewEntries received = fresh.get();
         received.skipWhile(this::has);
         boolean taken = hasRoomFor(received); // without space, the leader resends as to a slow replica
-        boolean nothingNew = !taken || !appendNew(received);
+        boolean nothingNew = !taken || !appendNew(received, append.purgedBelow());
         verified = Math.max(verified, taken ? append.prevIndex() + append.count() : received.firstIndex() - 1);
         seq = Math.max(seq, append.seq());
         recoveryGoal = recoveryGoal == 0 ? append.commit() : recoveryGoal;
@@ -111,7 +111,7 @@ final class FollowerState {
     }
 
     /** Returns whether any entry was appended. */
-    private boolean appendNew(NewEntries received) {
+    private boolean appendNew(NewEntries received, long purgedBelow) {
         if (received.isEmpty()) {
             return false;
         }
@@ -119,6 +119,7 @@ final class FollowerState {
             logState.truncate(received.firstIndex(), term, context.syncer());
             context.peers().votersMayHaveChanged();
         }
+        logState.checkNotOutdated(purgedBelow);
         logState.append(received.from(logState.endOffset()));
         context.peers().votersMayHaveChanged();
         return true;

@@ -50,6 +50,8 @@ final class LogState implements AppendCheck.LogView {
      */
     private List<BrokerId> voters;
 
+    private final PurgeCheck purges = new PurgeCheck();
+
     /** Set once by {@link #caughtUp}, and never cleared while the replica is open. */
     private volatile boolean hasCaughtUp;
 
@@ -155,6 +157,11 @@ final class LogState implements AppendCheck.LogView {
             uncommitted.addLast(new End(index, batch.nextOffset()));
             VotersValue.of(batch).ifPresent(v -> voters = v); // in force when appended (Raft dissertation, 4.1)
         }
+    }
+
+    /** See {@link PurgeCheck}. */
+    void checkNotOutdated(long purgedBelow) {
+        purges.beforeAppend(bounds.startOffset(), bounds.endOffset(), purgedBelow);
     }
 
     /** Removes uncommitted entries that conflict with the log of the leader of {@code term}. */

@@ -344,7 +344,11 @@ public final class RaftReplica implements ReplicaGroup {
 
     /** Stops the replica after a fault on the group's thread, because continuing could lose data or expose wrong data. */
     private void failed(Throwable fault) {
-        LOG.log(System.Logger.Level.ERROR, "Replica of " + options.spec().id() + " failed", fault);
+        boolean isRoutine = fault instanceof ConsensusException.Outdated;
+        LOG.log(
+                isRoutine ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
+                "Replica of " + options.spec().id() + " failed",
+                fault);
         end(
                 new ConsensusException.ReplicaFailed(
                         "replica of " + options.spec().id() + " failed: " + fault, fault),

@@ -130,7 +130,7 @@ final class Replicator {
         to.sentQuestion(probeSeq, context.now());
         Optional<EntryChunk> next = tail.from(to.next()).filter(c -> c.length() <= WITH_A_QUESTION);
         if (next.isPresent()) {
-            send(to, probeSeq, next.get(), commit);
+            send(to, probeSeq, next.get(), commit, 0);
         } else {
             send(to, probeSeq, prevIndex, commit, true);
         }
@@ -154,7 +154,7 @@ final class Replicator {
                 return;
             }
             to.endThrottle(); // the replica has caught up
-            send(to, chunk.get(), commit);
+            sendNext(to, chunk.get(), commit, 0);
         }
         if (to.throttledCopy() != null && to.next() > context.logState().lastIndex()) {
             to.endThrottle();
@@ -267,7 +267,9 @@ final class Replicator {
         to.reading(false);
         if (chunk.isPresent() && to.mode() == Progress.Mode.STREAM && to.next() == first && leading.feeds(to)) {
             countAgainstThrottle(to, chunk.get().length(), chunk.get().last());
-            send(to, chunk.get(), commitToShow(to));
+            // Asked after the read, so that it covers whatever compaction had removed by then.
+            long purgedBelow = context.options().listener().purgedBelow();
+            sendNext(to, chunk.get(), commitToShow(to), purgedBelow);
             to.sentBorrowing(seq, share);
         } else {
             countAgainstThrottle(to, 0, 0);
@@ -289,14 +291,14 @@ final class Replicator {
         }
     }
 
-    private void send(Progress to, long askSeq, EntryChunk chunk, long commit) {
+    private void send(Progress to, long askSeq, EntryChunk chunk, long commit, long purgedBelow) {
         RaftMessage.AppendEntries append = new RaftMessage.AppendEntries(
-                term, askSeq, chunk.first() - 1, chunk.prevTerm(), chunk.count(), commit, true);
+                term, askSeq, chunk.first() - 1, chunk.prevTerm(), chunk.count(), commit, true, purgedBelow);
         context.transport().send(to.replica(), append, chunk);
     }
 
-    private void send(Progress to, EntryChunk chunk, long commit) {
-        send(to, nextSeq(), chunk, commit);
+    private void sendNext(Progress to, EntryChunk chunk, long commit, long purgedBelow) {
+        send(to, nextSeq(), chunk, commit, purgedBelow);
         to.sentEntries(chunk.last(), chunk.length(), context.now());
         to.sentCommit(commit, context.now());
         context.ticker().soon();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class MessageCodecTest {
     private static final List<RaftMessage> EXAMPLES = List.of(
             new RaftMessage.AppendEntries(1, 2, 3, 4, 5, 6, true),
+            new RaftMessage.AppendEntries(1, 2, 3, 4, 5, 6, true, 7),
             new RaftMessage.AppendAck(1, 2, 3, true),
             new RaftMessage.AppendNack(1, 2, 3),
             new RaftMessage.InstallSnapshot(

@@ -92,6 +92,40 @@ class FollowerTest {
         assertEquals(3, bench.take(RaftMessage.AppendAck.class).getLast().match(), "only this was compared");
     }
 
+    private static RaftMessage.AppendEntries afterPurge(long prevIndex, long prevTerm, long purgedBelow) {
+        return new RaftMessage.AppendEntries(2, prevIndex + 1, prevIndex, prevTerm, 1, 0, true, purgedBelow);
+    }
+
+    @Test
+    void aLogThatHasMissedPurgedTombstonesIsNotContinued() {
+        Bench bench = Bench.voter().log(1, 1, 1).open().peers(B, C).run();
+        long end = bench.store.bounds().endOffset();
+        bench.arrives(B, afterPurge(3, 1, end + 1), entry(1, end)).run();
+        assertInstanceOf(
+                ConsensusException.Outdated.class, bench.listener.failures().getFirst());
+        assertEquals(3, bench.store.bounds().lastIndex());
+    }
+
+    @Test
+    void aLogThatHasAllPurgedTombstonesIsContinued() {
+        Bench bench = Bench.voter().log(1, 1, 1).open().peers(B, C).run();
+        long end = bench.store.bounds().endOffset();
+        bench.arrives(B, afterPurge(3, 1, end), entry(1, end)).run();
+        assertEquals(4, bench.store.bounds().lastIndex());
+    }
+
+    @Test
+    void aNewCopyIsOutdatedOnlyByALaterPurge() {
+        Bench bench = Bench.voter().open().peers(B, C).run();
+        bench.arrives(B, afterPurge(0, 0, 50), Bench.first(2, VOTERS)).run();
+        bench.arrives(B, afterPurge(1, 2, 50), entry(2, 0)).run();
+        bench.arrives(B, afterPurge(2, 2, 50), entry(2, 1)).run();
+        assertEquals(3, bench.store.bounds().lastIndex());
+        bench.arrives(B, afterPurge(3, 2, 60), entry(2, 2)).run();
+        assertInstanceOf(
+                ConsensusException.Outdated.class, bench.listener.failures().getFirst());
+    }
+
     /** A follower that has committed all it has. */
     private static Bench threeCommitted() {
         Bench bench = Bench.voter().log(1, 1, 1).open().peers(B, C).run();

@@ -209,7 +209,9 @@ final class Feed implements SpareFollowers.Follower {
         LogEntries entries = new LogEntries();
         run.batches().forEach(batch -> entries.add(StoreLog.entryOf(batch.buffer())));
         catchUp.sending(Math.toIntExact(entries.totalSize()), run.nextIndex() - 1);
-        send(append(run.firstIndex() - 1, termBefore, entries), run.nextIndex() - 1, share);
+        Message append = append(run.firstIndex() - 1, termBefore, entries);
+        long purgedBelow = group.listener().purgedBelow(); // after the read, so it covers what was removed by then
+        send(purgedBelow == 0 ? append : new Note.Purged(purgedBelow).on(append), run.nextIndex() - 1, share);
     }
 
     private void sendSnapshot(Snapshot snapshot, CatchUpBudget.Share share) {

@@ -4,6 +4,7 @@ import io.gokafka.api.consensus.ReplicaGroup;
 import io.gokafka.api.record.InvalidBatchException;
 import io.gokafka.api.record.RecordBatch;
 import io.gokafka.raft.replica.NewEntries;
+import io.gokafka.raft.replica.PurgeCheck;
 import io.gokafka.raft.replica.UncleanElection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -43,6 +44,11 @@ final class GuardedFollower extends Follower {
 
     /** The latest term in which an append was received; 0 before the first one. */
     private long firstCommitTerm;
+
+    private final PurgeCheck purges = new PurgeCheck();
+
+    /** The {@link Note.Purged} of the request being handled, or 0. The library passes no headers on. */
+    private long purgedBelow;
 
     GuardedFollower(GuardedRaft raft, StoreLog log, Group group) {
         super(raft);
@@ -85,6 +91,10 @@ final class GuardedFollower extends Follower {
         return term > 0 && firstCommitTerm == term && matched() >= firstCommit && log.termAt(matched()) == term;
     }
 
+    void nextRequestHas(long purgedBelow) {
+        this.purgedBelow = purgedBelow;
+    }
+
     private void verify(long index) {
         verified = Math.max(verified(), index);
         verifiedInTerm = raft.currentTerm();
@@ -123,6 +133,7 @@ final class GuardedFollower extends Follower {
         int recordBytes = fresh.recordBytes();
         if (!fresh.isEmpty() && (recordBytes == 0 || group.listener().hasRoomFor(recordBytes))) {
             checkNotCommitted(known + 1);
+            purges.beforeAppend(log.bounds().startOffset(), log.offsetAfter(known), purgedBelow);
             for (ByteBuffer batch : fresh.from(log.offsetAfter(known))) {
                 toAppend.add(StoreLog.entryOf(batch));
                 end += RecordBatch.at(batch).entries();

@@ -41,6 +41,8 @@ final class Inbox {
             group.followers().answers(from, message.getHeader(Note.HEADER_ID) == null);
         } else {
             group.search().heardFromLeader();
+            long purgedBelow = Note.of(message).orElse(null) instanceof Note.Purged(long below) ? below : 0;
+            group.raft().follower().nextRequestHas(purgedBelow);
         }
         group.raft().handleUpRequest(message, header);
     }
@@ -81,7 +83,7 @@ final class Inbox {
                 }
             }
             case Note.Common(RaftMessage message) -> common(from, message);
-            case Note.Candidacy _, Note.Uncounted _ -> {} // these mean something only on the library's messages
+            case Note.Candidacy _, Note.Uncounted _, Note.Purged _ -> {} // only valid on the library's messages
         }
     }
 

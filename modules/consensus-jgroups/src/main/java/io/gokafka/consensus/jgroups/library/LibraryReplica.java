@@ -254,7 +254,11 @@ public final class LibraryReplica implements ReplicaGroup {
 
     private void failed(Throwable fault) {
         if (over == null) {
-            LOG.log(System.Logger.Level.ERROR, "Replica of " + id + " failed", fault);
+            boolean isRoutine = fault instanceof ConsensusException.Outdated;
+            LOG.log(
+                    isRoutine ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
+                    "Replica of " + id + " failed",
+                    fault);
             end(new ConsensusException.ReplicaFailed("replica of " + id + " failed: " + fault, fault));
             options.listener().onFailure(fault);
         }

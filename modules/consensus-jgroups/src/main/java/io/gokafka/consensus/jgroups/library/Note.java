@@ -63,6 +63,9 @@ sealed interface Note {
     /** Marks an append response from a blank replica, which must not count towards a commit. */
     record Uncounted() implements Note {}
 
+    /** Piggybacked on an append whose entries may have been compacted; see {@link io.gokafka.raft.replica.PurgeCheck}. */
+    record Purged(long below) implements Note {}
+
     /** The leader asks whether its term is still the latest. */
     record Confirm(long term, long round) implements Note {}
 
@@ -133,6 +136,7 @@ sealed interface Note {
                 write(out, 8, term);
                 writeBrokers(out, voters);
             }
+            case Purged(long below) -> write(out, 10, below);
             case Common(RaftMessage message) -> {
                 write(out, 9);
                 out.write(MessageCodec.encode(message));
@@ -162,6 +166,7 @@ sealed interface Note {
             case 7 -> new Goal(in.readLong(), in.readLong(), in.readLong());
             case 8 -> new ChangeVoters(in.readLong(), readBrokers(in));
             case 9 -> new Common(MessageCodec.decode(in.readAllBytes()));
+            case 10 -> new Purged(in.readLong());
             default -> throw new IOException("unknown note kind " + kind);
         };
     }

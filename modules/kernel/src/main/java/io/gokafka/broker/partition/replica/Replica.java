@@ -67,6 +67,7 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     private volatile Set<BrokerId> fullDisks = Set.of();
 
     private volatile Predicate<BrokerId> mayHandBack = _ -> true;
+    private volatile LongSupplier purgedBelow = () -> 0;
 
     /** Updated before {@link #role} on becoming leader, and kept after stepping down. Both terms are -1 until this replica first leads. */
     private volatile LedTerms led = new LedTerms(-1, -1);
@@ -484,6 +485,16 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
         return waits.forMoreThanMajority();
     }
 
+    /** Sets the source of {@link #purgedBelow}. It must not block. */
+    public void setPurgedBelow(LongSupplier offset) {
+        purgedBelow = offset;
+    }
+
+    @Override
+    public long purgedBelow() {
+        return purgedBelow.getAsLong();
+    }
+
     @Override
     public boolean waitsForCommits() {
         return waits.forCommits();
@@ -501,7 +512,8 @@ public final class Replica implements ReplicaAccess, ReplicaListener, AutoClosea
     @Override
     public void onFailure(Throwable why) {
         if (fault.compareAndSet(null, why)) {
-            LOG.log(Level.ERROR, "Replica of " + id + " stopped: " + why.getMessage(), why);
+            Level level = why instanceof ConsensusException.Outdated ? Level.DEBUG : Level.ERROR;
+            LOG.log(level, "Replica of " + id + " stopped: " + why.getMessage(), why);
             role = new Role.Follower(role.term(), Optional.empty());
             highWatermark.wakeAll();
             listeners.forEach(l -> l.onFailure(why));
