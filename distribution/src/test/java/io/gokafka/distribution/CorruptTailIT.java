@@ -76,7 +76,10 @@ class CorruptTailIT {
             }
             cutPowerAndCorrupt(intact, "corrupt-on-two");
             cutPowerAndCorrupt(damaged, "corrupt-on-two");
-            cluster.startAll();
+            for (BrokerNode node : cluster.nodes()) {
+                node.start();
+            }
+            cluster.nodes().forEach(cluster::awaitInSync);
             send(cluster, "last");
             assertEquals(List.of("first", "acknowledged-by-two", "corrupt-on-two", "last"), values(cluster));
         }

@@ -8,7 +8,7 @@ public final class RecoveryAdvice {
 
     /** The state, what usually ends it, and the last resort. */
     public static final String NO_LEADER =
-            "there is currently no metadata leader: make sure a majority of the metadata voters are up, then try again. "
+            "there is currently no metadata leader: start any metadata voters that are down, then try again. "
                     + LAST_RESORT;
 
     private RecoveryAdvice() {}
