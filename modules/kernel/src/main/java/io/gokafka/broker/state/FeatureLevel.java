@@ -94,7 +94,10 @@ public enum FeatureLevel {
      */
     RESTORED_OFFSETS(19, Map.of()),
 
-    /** The cluster remembers what was deleted, so that neither a restore nor a reused name brings it back. */
+    /**
+     * The cluster remembers what was deleted, so that a restore reuses no offset, and neither a reused name nor a returning replica brings
+     * anything back. Groups on a mirror wait for their positions, and schedules for their standby.
+     */
     REMOVALS(20, Map.of());
 
     /** The highest level that this version supports. */
