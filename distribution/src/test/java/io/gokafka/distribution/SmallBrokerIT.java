@@ -140,8 +140,9 @@ final class SmallBrokerIT {
                             .join())));
             loads.add(threads.submit(() -> IntStream.range(0, PARTITIONS)
                     .filter(partition -> !led.contains(partition))
-                    .forEach(partition ->
-                            viaOthers.send(new ProducerRecord<>(topic, partition, null, new byte[500_000])))));
+                    .forEach(partition -> {
+                        var _ = viaOthers.send(new ProducerRecord<>(topic, partition, null, new byte[500_000]));
+                    })));
             for (int i = 0; i < 10; i++) {
                 loads.add(threads.submit(() -> repeat(() -> post(broker.http(), "/api/v1/topics"))));
                 loads.add(threads.submit(() -> repeat(() -> post(registry, "/subjects/orders/versions"))));

@@ -11,6 +11,9 @@ import java.nio.channels.WritableByteChannel;
  */
 public interface LogSlice extends AutoCloseable {
     /** No batches. */
+    @SuppressWarnings(
+            "ClassInitializationDeadlock") // only this interface instantiates BufferSlice, so it is always initialized
+    // first
     LogSlice EMPTY = new BufferSlice(ByteBuffer.allocate(0));
 
     /** A slice of bytes in memory. */

@@ -65,7 +65,8 @@ final class LeaderSearch {
         if (!context.peers().reachableVoters().contains(voter)) {
             return Optional.of(ElectionObstacle.UNREACHABLE);
         }
-        if (voter.equals(context.options().self()) && context.termState().doubt().isOpen()) {
+        if (voter.equals(context.options().self())
+                && context.termState().doubt().isOpen()) {
             return Optional.of(ElectionObstacle.BLANK); // it coordinates no round, so it has no response of its own
         }
         if (answer == null) {

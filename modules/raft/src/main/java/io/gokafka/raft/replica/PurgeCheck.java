@@ -11,6 +11,9 @@ public final class PurgeCheck {
     /** The leader's {@code purgedBelow} when the log got its first records. Not persisted, so 0 for a log that was opened with records. */
     private long purgedAtFirstRecord;
 
+    /** Creates the check for a replica that has just been opened. */
+    public PurgeCheck() {}
+
     /**
      * Checks that a leader's entries may be appended at an offset.
      *

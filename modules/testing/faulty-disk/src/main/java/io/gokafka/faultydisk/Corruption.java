@@ -78,22 +78,22 @@ public final class Corruption {
     private static String corrupt(byte[] content, int position, Random random) {
         int from = position / Versions.SECTOR * Versions.SECTOR;
         int to = Math.min(content.length, from + Versions.SECTOR);
-        switch (random.nextInt(4)) {
+        return switch (random.nextInt(4)) {
             case 0 -> {
                 Arrays.fill(content, from, to, (byte) 0);
-                return "a zeroed sector";
+                yield "a zeroed sector";
             }
             case 1 -> {
                 byte[] noise = new byte[to - from];
                 random.nextBytes(noise);
                 System.arraycopy(noise, 0, content, from, noise.length);
-                return "a sector of noise";
+                yield "a sector of noise";
             }
             default -> {
                 content[position] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-                return "a flipped bit";
+                yield "a flipped bit";
             }
-        }
+        };
     }
 
     private static Map<Path, byte[]> read(Path directory) throws IOException {

@@ -21,7 +21,7 @@ public final class SourcePositions {
                 ClusterImage image, GroupType type, String group, Collection<TopicPartition> partitions);
     }
 
-    private volatile Check check = (_, _, _, _) -> CompletableFuture.completedFuture(null);
+    private volatile Check check = (_, _, _, _) -> CompletableFuture.allOf();
 
     private SourcePositions() {}
 
