@@ -18,6 +18,7 @@ import io.gokafka.api.request.AlterTopicConfig.Change;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateBackup;
+import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeBackups;
@@ -136,6 +137,30 @@ final class RestoreLawsTest {
                             .partitions()
                             .getFirst()
                             .lag());
+        }
+    }
+
+    @Test
+    void aPartitionThatIsAddedAgainAfterARestoreReusesNoOffset() throws IOException {
+        try (WholeBrokers cluster = start("own")) {
+            String topic = "billing";
+            cluster.retry(new CreateTopic(topic, 1, 1, Map.of(), false));
+            long ticket = cluster.retry(new CreateBackup(false)).ticket();
+            Await.until(
+                    "the backup ends",
+                    () -> cluster.retry(new DescribeBackups()).goodTicket() >= ticket);
+            cluster.retry(new CreatePartitions(topic, 2, List.of(), false));
+            cluster.produce(topic, 1, TestBatches.plain("a", "b", "c"));
+            cluster.retry(new DeleteTopic(topic));
+            cluster.ask(new RestoreBackup(UUID.randomUUID(), "1", "", List.of(topic), "", 0, false, false));
+            awaitRestore(cluster);
+
+            cluster.retry(new CreatePartitions(topic, 2, List.of(), false));
+            cluster.produce(topic, 1, TestBatches.plain("d"));
+
+            ListOffsets.Result end = cluster.retry(new ListOffsets(topic, 1, new ListOffsets.Query.Latest()));
+            assertEquals(4, end.offset());
+            assertEquals(List.of(new OffsetGap(0, 3)), end.gaps());
         }
     }
 

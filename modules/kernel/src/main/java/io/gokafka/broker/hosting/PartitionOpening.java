@@ -77,6 +77,9 @@ final class PartitionOpening {
             if (partition instanceof Partition log) {
                 replica.setPurgedBelow(
                         () -> metadata.image().level().includes(FeatureLevel.REMOVALS) ? log.purgedBelow() : 0);
+                image.usedOffsets()
+                        .afterRestored(key.topic(), key.partition())
+                        .ifPresent(gap -> log.skipBelow(gap.to()));
             }
             hosted.add(key, partition);
             replica.addListener(hosted.changedPartitions().listenerFor(key));

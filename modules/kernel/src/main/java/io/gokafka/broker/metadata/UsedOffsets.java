@@ -37,13 +37,19 @@ public record UsedOffsets(Map<String, EndsKept> ends, Map<UUID, TopicRestored> r
                 : List.of();
     }
 
-    /** The record to commit with the creation of a topic from a backup in which its ID is {@code source} and its partitions have these ends. */
+    /**
+     * The record to commit with the creation of a topic from a backup in which its ID is {@code source} and its partitions have these ends.
+     * It also covers the deleted topics' further partitions, which may be added again.
+     */
     public TopicRestored onRestore(ClusterRecord.TopicCreated topic, UUID source, List<Long> backupEnds) {
+        Optional<EndsKept> replaced = Optional.ofNullable(ends.get(topic.name()));
+        int partitions = Math.max(
+                backupEnds.size(), replaced.map(kept -> kept.ends().size()).orElse(0));
         return new TopicRestored(
                 topic.id(),
-                IntStream.range(0, backupEnds.size())
+                IntStream.range(0, partitions)
                         .mapToObj(partition -> {
-                            long end = backupEnds.get(partition);
+                            long end = partition < backupEnds.size() ? backupEnds.get(partition) : 0;
                             List<OffsetGap> earlier = gaps(source, partition).stream()
                                     .filter(gap -> gap.to() <= end)
                                     .toList();
@@ -53,7 +59,7 @@ public record UsedOffsets(Map<String, EndsKept> ends, Map<UUID, TopicRestored> r
                             return List.copyOf(gaps);
                         })
                         .toList(),
-                Optional.ofNullable(ends.get(topic.name())).map(EndsKept::term).orElse(0L));
+                replaced.map(EndsKept::term).orElse(0L));
     }
 
     /** The highest known term of the topics that a restore has replaced with this one; 0 if there were none. */

@@ -152,6 +152,12 @@ public final class Partition implements HostedPartition, TopicLog {
         return replica;
     }
 
+    /** Makes new records continue at or above an offset, because a topic that a restore has replaced used the lower ones. */
+    public void skipBelow(long offset) {
+        writer.skipBelow(offset);
+        reader.skipBelow(offset);
+    }
+
     /** The writer, for produce requests. */
     public PartitionWriter writer() {
         return writer;

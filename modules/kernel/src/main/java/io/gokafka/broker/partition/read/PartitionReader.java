@@ -62,6 +62,7 @@ public final class PartitionReader {
     private final NextRecord nextRecord;
     private final DeliveryDelay delay;
     private volatile boolean isTieringOn;
+    private volatile long skippedBelow;
 
     /** Reads a replica without transactions, whose log start offset is that of its stored log. */
     public PartitionReader(Replica replica) {
@@ -90,6 +91,11 @@ public final class PartitionReader {
     /** Sets the topic's {@code remote.storage.enable}. */
     public void setTiering(boolean isOn) {
         isTieringOn = isOn;
+    }
+
+    /** Accepts positions up to this offset even while the log is shorter, because its next record will not be below it. */
+    public void skipBelow(long offset) {
+        skippedBelow = offset;
     }
 
     public TierReader tier() {
@@ -315,7 +321,7 @@ public final class PartitionReader {
     }
 
     private boolean isBeyondEnd(long offset) {
-        return offset > replica.log().bounds().endOffset();
+        return offset > Math.max(skippedBelow, replica.log().bounds().endOffset());
     }
 
     private LogSlice verified(PlacedSlice read, long from, long compactedAway) {

@@ -57,6 +57,7 @@ public final class PartitionWriter {
     private final MarkerWriter markers;
     private final CopyWriter copy;
     private final UncommittedBytes uncommitted;
+    private final SkippedOffsets skipped;
 
     public PartitionWriter(
             TopicPartition name,
@@ -67,6 +68,7 @@ public final class PartitionWriter {
             CopyWriter copy) {
         this.copy = copy;
         this.uncommitted = new UncommittedBytes(services.freeSpace());
+        this.skipped = new SkippedOffsets(replica, services);
         this.name = name;
         this.gaps = new SequenceGaps(replica, tracker, services);
         this.proposals = new CheckedProposals(replica);
@@ -82,6 +84,11 @@ public final class PartitionWriter {
     /** Records who sent a batch, so that a warning can identify the client that is filling the broker's tables; cheap. */
     public void noteSender(RecordBatch batch, RequestContext client) {
         services.tables().noteSender(batch, client);
+    }
+
+    /** Keeps records from getting an offset below this one. */
+    public void skipBelow(long offset) {
+        skipped.skipBelow(offset);
     }
 
     /** The producers whose batches were rejected. */
@@ -144,6 +151,7 @@ public final class PartitionWriter {
                     ErrorCode.DISK_FULL,
                     "the followers' disks are full, so nothing was written; try again once space is freed");
         }
+        skipped.awaitWritten(Deadlines.shorter(wait, MAX_TURN));
         boolean needsMore = acks == Acks.ALL && inSync.needsMoreThanCommit(topic.minInSync());
         if (acks == Acks.ALL) {
             replica.waits().ofAll(needsMore, now);
