@@ -1,7 +1,6 @@
 package io.gokafka.api.config;
 
 import io.gokafka.api.HostPort;
-import io.gokafka.api.memory.HeapScale;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

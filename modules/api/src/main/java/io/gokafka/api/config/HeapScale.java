@@ -1,4 +1,4 @@
-package io.gokafka.api.memory;
+package io.gokafka.api.config;
 
 import io.gokafka.api.stability.Internal;
 

@@ -1,6 +1,6 @@
 package io.gokafka.api.security;
 
-import io.gokafka.api.memory.HeapScale;
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.stability.Internal;

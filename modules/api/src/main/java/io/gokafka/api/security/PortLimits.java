@@ -1,7 +1,7 @@
 package io.gokafka.api.security;
 
 import io.gokafka.api.config.FileDescriptors;
-import io.gokafka.api.memory.HeapScale;
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.stability.Internal;
 import io.gokafka.api.tls.CryptoThreads;
 import java.time.Duration;

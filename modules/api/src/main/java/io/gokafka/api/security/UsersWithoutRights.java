@@ -1,6 +1,6 @@
 package io.gokafka.api.security;
 
-import io.gokafka.api.memory.HeapScale;
+import io.gokafka.api.config.HeapScale;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.gokafka.api.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gokafka.api.memory.HeapScale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,7 +1,7 @@
 package io.gokafka.broker.http;
 
 import io.gokafka.api.config.FileDescriptors;
-import io.gokafka.api.memory.HeapScale;
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.security.PortLimits;
 import java.time.Duration;
 

@@ -7,7 +7,7 @@ import com.google.gson.Strictness;
 import com.google.gson.ToNumberPolicy;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
-import io.gokafka.api.memory.HeapScale;
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.io.IOException;

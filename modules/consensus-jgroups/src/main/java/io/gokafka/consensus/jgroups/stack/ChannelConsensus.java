@@ -2,13 +2,13 @@ package io.gokafka.consensus.jgroups.stack;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.consensus.ClusterHealth;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaListener;
 import io.gokafka.api.consensus.Throttles;
-import io.gokafka.api.memory.HeapScale;
 import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.raft.RaftSettings;
 import io.gokafka.raft.replica.AnswerTimes;

@@ -24,6 +24,8 @@ public final class RecordingListener implements ReplicaListener {
     private volatile boolean hasRefusedRecords;
     private volatile boolean waitsForMore;
     private volatile boolean waitsForCommits = true;
+    private volatile long purgedBelow;
+    private volatile boolean hasToldOfPurge;
     private volatile long commitIndex;
     private volatile long highWatermark;
 
@@ -121,6 +123,20 @@ public final class RecordingListener implements ReplicaListener {
 
     void markUnfit(BrokerId voter) {
         unfit.add(voter);
+    }
+
+    @Override
+    public long purgedBelow() {
+        hasToldOfPurge = true;
+        return purgedBelow;
+    }
+
+    void purgeBelow(long offset) {
+        purgedBelow = offset;
+    }
+
+    boolean hasToldOfPurge() {
+        return hasToldOfPurge;
     }
 
     @Override

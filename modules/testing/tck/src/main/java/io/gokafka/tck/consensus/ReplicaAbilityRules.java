@@ -97,6 +97,35 @@ public interface ReplicaAbilityRules extends HasCluster {
         Await.until("the follower has caught up", behind.group()::hasCaughtUp);
     }
 
+    /** A plugin that asks how far tombstones may be gone must stop a follower whose log ends before that. */
+    @Test
+    default void aFollowerThatMissedPurgedTombstonesDoesNotContinueItsLog() {
+        List<TestReplica> replicas = world().startThree();
+        TestReplica first = leader(replicas);
+        first.commit("value");
+        awaitSame(replicas);
+        TestBroker away = world().broker(others(replicas, first).getLast().broker());
+        away.close(GROUP);
+        first.commit("tombstone");
+        // Only the old leader reopens with the tombstone, which it then has to read from its log.
+        world().broker(others(replicas, first).getFirst().broker()).close(GROUP);
+        TestBroker broker = world().broker(first.broker());
+        broker.close(GROUP);
+        RecordingListener purged = new RecordingListener();
+        purged.purgeBelow(2);
+
+        broker.open(GROUP, ids(3), purged);
+        TestReplica behind = away.open(GROUP, ids(3));
+
+        List<Throwable> failures = behind.listener().failures();
+        Await.until(
+                "the follower stops or catches up",
+                () -> !failures.isEmpty() || behind.bounds().endOffset() == 2);
+        assertEquals(
+                purged.hasToldOfPurge() ? List.of(ConsensusException.Outdated.class) : List.of(),
+                failures.stream().map(Object::getClass).toList());
+    }
+
     /** A leader may delay entries for which the broker does not wait, but every replica gets every entry. */
     @Test
     default void entriesReachAllReplicasWhateverTheBrokerWaitsFor() {

@@ -2,7 +2,7 @@ package io.gokafka.transport.grpc.server;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileDescriptors;
-import io.gokafka.api.memory.HeapScale;
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.security.PortGuard;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;

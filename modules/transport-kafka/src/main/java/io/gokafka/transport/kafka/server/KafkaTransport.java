@@ -2,7 +2,7 @@ package io.gokafka.transport.kafka.server;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.FileDescriptors;
-import io.gokafka.api.memory.HeapScale;
+import io.gokafka.api.config.HeapScale;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
