@@ -51,7 +51,10 @@ sealed interface Route {
 
         @Override
         public void failed(Failure failure) {
-            // the next one is asked anyway
+            // The next one is asked anyway, but a new client knows only its bootstrap brokers.
+            if (failure.code() == ErrorCode.NO_LEADER && left.isEmpty()) {
+                cluster.refreshInBackground();
+            }
         }
 
         @Override

@@ -8,12 +8,15 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.CheckLink;
+import io.gokafka.api.request.DeleteTopic;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
+import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.SourceContact;
@@ -41,6 +44,7 @@ final class CallerTest {
             .toList();
 
     private final List<String> askedForSettings = new CopyOnWriteArrayList<>();
+    private final List<String> askedToDelete = new CopyOnWriteArrayList<>();
 
     @Test
     void aRequestThatNamesABrokerGoesToThatBroker() {
@@ -50,6 +54,15 @@ final class CallerTest {
                 caller.ask(new DescribeConfig(new DescribeConfig.Resource.Broker(new BrokerId(id))));
             }
             assertEquals(List.of("node3", "node2"), askedForSettings);
+        }
+    }
+
+    @Test
+    void aNewClientFindsOtherBrokersWhenItsBootstrapBrokerHasNoLeader() {
+        try (Connections connections = new Connections(new Transport(), "")) {
+            caller(connections).ask(new DeleteTopic("orders"));
+
+            assertEquals("node3", askedToDelete.getLast());
         }
     }
 
@@ -97,6 +110,13 @@ final class CallerTest {
                 @Override
                 @SuppressWarnings("unchecked") // the answer to a request is its result
                 public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
+                    if (request instanceof DeleteTopic) {
+                        askedToDelete.add(address.host());
+                        return address.host().equals("node3")
+                                ? CompletableFuture.completedFuture((R) new DeleteTopic.Result())
+                                : CompletableFuture.failedFuture(
+                                        new RequestException(ErrorCode.NO_LEADER, "its metadata has stopped"));
+                    }
                     if (request instanceof CheckLink) {
                         R plan = (R) new CheckLink.Result("slow", List.of(), 0, 0, 0, List.of(), List.of(), List.of());
                         return new CompletableFuture<R>().completeOnTimeout(plan, 200, TimeUnit.MILLISECONDS);
