@@ -33,56 +33,61 @@ class CorruptTailIT {
     @Test
     @Tag("ci")
     void aDamagedReplicaDoesNotOutvoteTheIntactOne() throws Exception {
-        corruptAndRecover();
+        try (TestCluster cluster = TestCluster.ofThree(folder)) {
+            corruptWhileOneIsAway(cluster);
+        }
     }
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"rocksdb, builtin", "file, jgroups-raft", "file, builtin"})
-    void theSameWithTheOtherPlugins(String storage, String consensus) throws Exception {
-        corruptAndRecover("storage=" + storage, "consensus=" + consensus);
+    @CsvSource({"rocksdb, jgroups-raft", "rocksdb, builtin", "file, jgroups-raft", "file, builtin"})
+    void oneIntactCopyIsEnoughWithAnyPlugins(String storage, String consensus) throws Exception {
+        try (TestCluster cluster = TestCluster.ofThree(folder, "storage=" + storage, "consensus=" + consensus)) {
+            corruptWhileOneIsAway(cluster);
+            corruptTwoInAPowerCutOfAll(cluster);
+        }
     }
 
-    private void corruptAndRecover(String... settings) throws Exception {
-        try (TestCluster cluster = TestCluster.ofThree(folder, settings)) {
-            BrokerNode intact = cluster.node(0);
-            BrokerNode damaged = cluster.node(1);
-            BrokerNode away = cluster.node(2);
-            cluster.run("topics", "create", TOPIC);
-            send(cluster, "first");
-            cluster.nodes().forEach(cluster::awaitInSync);
-            away.stop();
-            send(cluster, "acknowledged-by-two");
-            intact.kill();
-            damaged.kill();
-            cutPowerAndCorrupt(damaged, "acknowledged-by-two");
+    private static void corruptWhileOneIsAway(TestCluster cluster) throws Exception {
+        BrokerNode intact = cluster.node(0);
+        BrokerNode damaged = cluster.node(1);
+        BrokerNode away = cluster.node(2);
+        cluster.run("topics", "create", TOPIC);
+        send(cluster, "first");
+        cluster.nodes().forEach(cluster::awaitInSync);
+        away.stop();
+        send(cluster, "acknowledged-by-two");
+        intact.kill();
+        damaged.kill();
+        cutPowerAndCorrupt(damaged, "acknowledged-by-two");
 
-            damaged.start();
-            away.start();
-            Await.until(
-                    "the two brokers report that they cannot elect a leader",
-                    Kafka.TIMEOUT,
-                    () -> away.logText().contains(intact.id() + " is unreachable; " + damaged.id() + " is "));
-            intact.start();
-            cluster.nodes().forEach(cluster::awaitInSync);
-            assertEquals(List.of("first", "acknowledged-by-two"), values(cluster));
+        damaged.start();
+        away.start();
+        Await.until(
+                "the two brokers report that they cannot elect a leader",
+                Kafka.TIMEOUT,
+                () -> away.logText().contains(intact.id() + " is unreachable; " + damaged.id() + " is "));
+        intact.start();
+        cluster.nodes().forEach(cluster::awaitInSync);
+        assertEquals(List.of("first", "acknowledged-by-two"), values(cluster));
+    }
 
-            send(cluster, "corrupt-on-two");
-            for (BrokerNode node : cluster.nodes()) {
-                Await.until("each broker has the record", Kafka.TIMEOUT, () -> has(node, "corrupt-on-two"));
-            }
-            for (BrokerNode node : cluster.nodes()) {
-                node.kill();
-            }
-            cutPowerAndCorrupt(intact, "corrupt-on-two");
-            cutPowerAndCorrupt(damaged, "corrupt-on-two");
-            for (BrokerNode node : cluster.nodes()) {
-                node.start();
-            }
-            cluster.nodes().forEach(cluster::awaitInSync);
-            send(cluster, "last");
-            assertEquals(List.of("first", "acknowledged-by-two", "corrupt-on-two", "last"), values(cluster));
+    private static void corruptTwoInAPowerCutOfAll(TestCluster cluster) throws Exception {
+        send(cluster, "corrupt-on-two");
+        for (BrokerNode node : cluster.nodes()) {
+            Await.until("each broker has the record", Kafka.TIMEOUT, () -> has(node, "corrupt-on-two"));
         }
+        for (BrokerNode node : cluster.nodes()) {
+            node.kill();
+        }
+        cutPowerAndCorrupt(cluster.node(0), "corrupt-on-two");
+        cutPowerAndCorrupt(cluster.node(1), "corrupt-on-two");
+        for (BrokerNode node : cluster.nodes()) {
+            node.start();
+        }
+        cluster.nodes().forEach(cluster::awaitInSync);
+        send(cluster, "last");
+        assertEquals(List.of("first", "acknowledged-by-two", "corrupt-on-two", "last"), values(cluster));
     }
 
     @ParameterizedTest

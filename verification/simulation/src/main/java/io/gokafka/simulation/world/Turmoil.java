@@ -93,12 +93,16 @@ public final class Turmoil {
 
     /** A majority of the voters keeps its disks: those that are blank may have lost theirs. */
     private void wipe(SimulatedBroker broker) {
-        long blank = world.brokers().stream()
-                .filter(SimulatedBroker::mayHaveForgotten)
-                .count();
-        if (!broker.mayHaveForgotten() && blank + 1 <= (world.scenario().voters() - 1) / 2) {
+        if (keepsMajorityWithout(broker)) {
             broker.wipe();
         }
+    }
+
+    private boolean keepsMajorityWithout(SimulatedBroker broker) {
+        long forgotten = world.brokers().stream()
+                .filter(SimulatedBroker::mayHaveForgotten)
+                .count();
+        return !broker.mayHaveForgotten() && forgotten + 1 <= (world.scenario().voters() - 1) / 2;
     }
 
     private void wipeMany(SimulatedBroker broker) {
@@ -113,7 +117,13 @@ public final class Turmoil {
                 .filter(broker -> broker.life().isPresent() && (broker.equals(first) || scheduler.perMille(perMille)))
                 .toList();
         hit.forEach(SimulatedBroker::crash);
+        // If a replica that is still being refilled has the best log, and too few others are intact, only an operator
+        // can elect it.
+        boolean isRefilling = world.brokers().stream().anyMatch(SimulatedBroker::isBlank);
         for (SimulatedBroker broker : hit) {
+            if (isRefilling && !keepsMajorityWithout(broker)) {
+                continue;
+            }
             switch (scheduler.below(corrupts ? 4 : 2)) {
                 case 0 -> {}
                 case 1 -> new TailDamage(world, broker).tear();
