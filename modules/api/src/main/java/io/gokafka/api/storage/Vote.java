@@ -25,6 +25,11 @@ public record Vote(long term, Optional<BrokerId> votedFor) {
         return equals(NONE) ? this : new Vote(term, IN_DOUBT);
     }
 
+    /** Whether the replica may lack something that it has acknowledged, because it has no vote or is in doubt. */
+    public boolean mayHaveForgotten() {
+        return equals(NONE) || isInDoubt();
+    }
+
     /** Whether this vote has the mark of {@link #inDoubt}. */
     public boolean isInDoubt() {
         return votedFor.equals(IN_DOUBT);

@@ -174,6 +174,22 @@ final class RecoveryTest {
     }
 
     @Test
+    void survivorsInDoubtAreNoMajority() {
+        Path a = survivorA("a", "file");
+        Path b = survivor("b", B, "file", Map.of());
+        Path c = survivor("c", new BrokerId("c"), "file", Map.of());
+        World.change(a, logs -> {
+            try (ReplicaStore store = logs.open(LogId.CLUSTER, LogConfig.DEFAULT)) {
+                store.votes().store(store.votes().load().inDoubt());
+            }
+        });
+
+        assertEquals(
+                Stage.NEEDED,
+                outlook(a, Map.of(a, export(a), b, export(b), c, export(c))).stage());
+    }
+
+    @Test
     void aSurvivorThatWasNoVoterOfTheMetadataBecomesTheOnlyOne() {
         Path a = survivorA("a", "file");
         World.change(a, logs -> {

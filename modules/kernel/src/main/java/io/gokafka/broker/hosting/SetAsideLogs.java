@@ -3,7 +3,6 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Storage;
 import io.gokafka.api.storage.StorageException;
-import io.gokafka.api.storage.Vote;
 import io.gokafka.broker.clock.BrokerClock;
 import io.gokafka.broker.partition.replica.FreeSpace;
 import io.gokafka.broker.partition.replica.Replica;
@@ -95,8 +94,7 @@ public final class SetAsideLogs {
 
     static boolean isWhole(Replica replica) {
         try {
-            Vote vote = replica.vote();
-            return !vote.equals(Vote.NONE) && !vote.isInDoubt();
+            return !replica.vote().mayHaveForgotten();
         } catch (StorageException e) {
             LOG.log(Level.DEBUG, "Cannot read the vote of {0}: {1}", replica.id(), e.getMessage());
             return false;

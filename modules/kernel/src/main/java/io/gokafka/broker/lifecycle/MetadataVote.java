@@ -19,7 +19,7 @@ import java.util.Optional;
  * metadata.
  *
  * <p>A sole voter continues automatically, because no other broker can have more data. One of several voters only continues if the operator
- * accepts the loss.
+ * accepts the loss. A replica in doubt recovers without help once all voters are up, so it needs that only if one of them is lost.
  *
  * <p>Threading: called by the startup thread, before the replica takes part in its group.
  */
@@ -45,12 +45,22 @@ final class MetadataVote {
         if (acceptsLoss) {
             LOG.log(Level.WARNING, "metadata-accept-loss is set; remove it once there is a metadata leader again");
         }
-        if (!needsVote(replica, acceptsLoss)) {
+        Optional<Vote> vote = incompleteVote(replica);
+        if (vote.isEmpty()) {
             return;
         }
-        if (isOnlyVoter || acceptsLoss) {
+        if (vote.get().isInDoubt() && !acceptsLoss) {
+            if (!isOnlyVoter) {
+                LOG.log(
+                        Level.WARNING,
+                        "The metadata log may have lost its last writes, and is waiting for a leader or for all of {0}. If one of"
+                                + " them is lost for good and none becomes leader, start this broker once with"
+                                + " --set metadata-accept-loss=true",
+                        voters);
+            }
+        } else if (isOnlyVoter || acceptsLoss) {
             replica.restoreVote(
-                    Math.max(replica.log().bounds().lastTerm(), replica.vote().term()) + UNKNOWN_TERMS);
+                    Math.max(replica.log().bounds().lastTerm(), vote.get().term()) + UNKNOWN_TERMS);
             LOG.log(
                     Level.ERROR,
                     "The metadata log has lost its vote but is continuing with the entries it has, because {0}."
@@ -77,16 +87,17 @@ final class MetadataVote {
         }
     }
 
-    /** A replica in doubt recovers without help once all voters are up, so it needs a new vote only if one of them is lost. */
-    private static boolean needsVote(Replica replica, boolean acceptsLoss) {
+    /** The stored vote, unless the replica is intact or new. */
+    private static Optional<Vote> incompleteVote(Replica replica) {
         try {
-            Vote vote = replica.vote();
-            return vote.isInDoubt() ? acceptsLoss : replica.log().bounds().lastTerm() > 0 && vote.equals(Vote.NONE);
+            return Optional.of(replica.vote())
+                    .filter(vote -> vote.isInDoubt()
+                            || (vote.equals(Vote.NONE) && replica.log().bounds().lastTerm() > 0));
         } catch (StorageException e) {
             if (!Repairs.isDamage(e)) {
                 throw e;
             }
-            return false; // opening the metadata detects the corruption and repairs the log
+            return Optional.empty(); // opening the metadata detects the corruption and repairs the log
         }
     }
 }

@@ -45,7 +45,10 @@ record StoredLogs(Survivor survivor, StoredMetadata metadata, Set<LogId> damaged
                     logs.put(
                             id,
                             new LogEnd(
-                                    bounds.lastTerm(), bounds.lastIndex(), bounds.endOffset(), vote.equals(Vote.NONE)));
+                                    bounds.lastTerm(),
+                                    bounds.lastIndex(),
+                                    bounds.endOffset(),
+                                    vote.mayHaveForgotten()));
                 }
             } catch (CorruptLogException _) {
                 damaged.add(id);

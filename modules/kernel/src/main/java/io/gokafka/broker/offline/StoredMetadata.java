@@ -13,7 +13,6 @@ import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.api.storage.TermStart;
-import io.gokafka.api.storage.Vote;
 import io.gokafka.api.storage.support.SnapshotCheck;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.offline.Survivor.LogEnd;
@@ -57,7 +56,7 @@ final class StoredMetadata {
     private void replay(LogInspection log) {
         LogBounds bounds = log.bounds();
         Optional<Snapshot> snapshot = log.snapshot();
-        boolean isBlank = log.vote().equals(Vote.NONE);
+        boolean isBlank = log.vote().mayHaveForgotten();
         SnapshotCheck.gap(bounds, snapshot).ifPresent(gap -> {
             throw new CorruptLogException(gap);
         });

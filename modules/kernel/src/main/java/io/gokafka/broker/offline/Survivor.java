@@ -33,7 +33,7 @@ record Survivor(
      * Where a log ends.
      *
      * @param offset the offset after the last record
-     * @param isBlank whether the replica has no vote, because it was still catching up or has lost entries
+     * @param isBlank whether the replica was still catching up or may have lost entries
      */
     record LogEnd(long term, long index, long offset, boolean isBlank) {
         /** Raft's ordering (section 5.4.1): the greatest log has every entry that any of the others knows to be committed. */

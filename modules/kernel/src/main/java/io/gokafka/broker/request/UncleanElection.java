@@ -90,13 +90,9 @@ final class UncleanElection {
      * leader.
      */
     private void checkUnproven(List<BrokerId> replicas, List<BrokerId> needed) {
-        replicas.stream()
-                .filter(replica -> directory.alive().contains(replica) && !needed.contains(replica))
-                .findFirst()
-                .ifPresent(replica -> {
-                    throw notAvailable(
-                            "broker '" + replica + "' must also be consulted until all brokers are upgraded");
-                });
+        leftOut(replicas, needed).ifPresent(replica -> {
+            throw notAvailable("broker '" + replica + "' must also be consulted until all brokers are upgraded");
+        });
         List<BrokerId> voters = metadata.voters();
         if (voters.stream().filter(directory::isReachable).count() <= voters.size() / 2) {
             throw notAvailable("it cannot reach a majority of the metadata voters. " + RecoveryAdvice.LAST_RESORT);
@@ -195,6 +191,9 @@ final class UncleanElection {
         if (replica.role().leader().isPresent()) {
             throw new RequestException(ErrorCode.ELECTION_NOT_NEEDED, "the partition already has a leader");
         }
+        if (replica.log().bounds().endOffset() == 0) {
+            checkNoneDamaged(topic.replicas(request.partition()), needed);
+        }
         try {
             BrokerId best =
                     (request.acceptsLoss() ? replica.leadAlone(needed) : replica.leadAloneWithoutLoss(needed)).get();
@@ -211,6 +210,22 @@ final class UncleanElection {
             }
             throw new IllegalStateException("an unclean election failed", e.getCause());
         }
+    }
+
+    /** Accepting the loss of a lost replica's records does not cover everything that is still readable in a damaged one. */
+    private void checkNoneDamaged(List<BrokerId> replicas, List<BrokerId> needed) {
+        leftOut(replicas, needed).ifPresent(damaged -> {
+            throw notAvailable("its log is empty, so electing it would drop what the damaged replica on '" + damaged
+                    + "' still has. Save that with 'gokafka storage dump', then delete the topic, or replace that"
+                    + " broker's disk and try again");
+        });
+    }
+
+    /** A replica whose broker is up, but which takes no part in the election. */
+    private Optional<BrokerId> leftOut(List<BrokerId> replicas, List<BrokerId> needed) {
+        return replicas.stream()
+                .filter(replica -> directory.alive().contains(replica) && !needed.contains(replica))
+                .findFirst();
     }
 
     private Replica replica(PartitionKey key) {

@@ -96,6 +96,19 @@ final class BrokerProofTest {
         assertEquals(ErrorCode.ELECTION_NOT_NEEDED, refusal(alone, broker(proof)));
     }
 
+    /** The metadata leader leaves out a running broker's replica only if it is damaged. */
+    @Test
+    void anEmptyReplicaIsNotElectedOverADamagedOne() {
+        world.join(OTHER);
+        world.createTopic("t", 1, 2);
+        world.group("t", 0).follow(Optional.empty());
+        ElectLeader withoutOther = new ElectLeader("t", 0, true, Optional.of(List.of(SELF)));
+
+        Throwable refusal = Await.failure(world.router.submit(withoutOther, broker(secret().proofFor(SELF))));
+
+        assertTrue(String.valueOf(refusal.getMessage()).contains("its log is empty"), refusal.getMessage());
+    }
+
     /** Brokers of old versions have no proof: what they ask for must be what the metadata's leader would ask for. */
     @Test
     void duringAnUpgradeNoReplicaThatCanBeReachedIsLeftOut() {

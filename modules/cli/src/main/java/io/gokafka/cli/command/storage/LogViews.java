@@ -59,6 +59,9 @@ final class LogViews {
     }
 
     private static String vote(Vote vote) {
+        if (vote.isInDoubt()) {
+            return "term " + vote.term() + ", in doubt";
+        }
         return vote.equals(Vote.NONE)
                 ? ""
                 : "term " + vote.term()
