@@ -60,7 +60,7 @@ final class CallerTest {
     @Test
     void aNewClientFindsOtherBrokersWhenItsBootstrapBrokerHasNoLeader() {
         try (Connections connections = new Connections(new Transport(), "")) {
-            caller(connections).ask(new DeleteTopic("orders"));
+            caller(connections, ClientConfig.of("node1:1")).ask(new DeleteTopic("orders"));
 
             assertEquals("node3", askedToDelete.getLast());
         }
@@ -88,7 +88,10 @@ final class CallerTest {
     }
 
     private static Caller caller(Connections connections) {
-        ClientConfig config = FakeCluster.config();
+        return caller(connections, FakeCluster.config());
+    }
+
+    private static Caller caller(Connections connections, ClientConfig config) {
         Backoff backoff = new Backoff(config.minBackoff(), config.maxBackoff(), new SplittableRandom(1));
         return new Caller(new Cluster(connections, config, "test", backoff), config, backoff);
     }

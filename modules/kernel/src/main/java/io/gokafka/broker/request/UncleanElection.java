@@ -118,17 +118,25 @@ final class UncleanElection {
     /** The first round reveals which replicas are unusable. A second round without them may elect a broker that could not lead before. */
     private ElectLeader.Result firstToLead(ClusterImage.Topic topic, Wish request) throws InterruptedException {
         List<BrokerId> members = members(topic, request.partition());
-        Map<BrokerId, String> refusals = new LinkedHashMap<>();
+        Map<BrokerId, RequestException> refusals = new LinkedHashMap<>();
         Set<BrokerId> useless = new HashSet<>();
         Optional<ElectLeader.Result> elected = ask(topic, request, members, refusals, useless);
         if (elected.isEmpty() && !useless.isEmpty() && useless.size() < members.size()) {
             elected = ask(topic, request, without(members, useless), refusals, useless);
         }
-        return elected.orElseThrow(() -> notAvailable("no replica was elected leader: "
-                + refusals.entrySet().stream()
-                        .filter(refusal -> useless.size() == members.size() || !useless.contains(refusal.getKey()))
-                        .map(refusal -> refusal.getKey() + " reports: " + refusal.getValue())
-                        .collect(Collectors.joining("; "))));
+        // Clients retry the second code, which would hide a rejection that needs the operator.
+        ErrorCode code = refusals.values().stream().anyMatch(refusal -> refusal.code() == ErrorCode.INVALID_REQUEST)
+                ? ErrorCode.INVALID_REQUEST
+                : ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE;
+        return elected.orElseThrow(() -> new RequestException(
+                code,
+                "no replica was elected leader: "
+                        + refusals.entrySet().stream()
+                                .filter(refusal ->
+                                        useless.size() == members.size() || !useless.contains(refusal.getKey()))
+                                .map(refusal -> refusal.getKey() + " reports: "
+                                        + refusal.getValue().getMessage())
+                                .collect(Collectors.joining("; "))));
     }
 
     /** All live brokers, even those behind a broken network link, because the log may be on one that the metadata no longer lists. */
@@ -149,7 +157,7 @@ final class UncleanElection {
             ClusterImage.Topic topic,
             Wish request,
             List<BrokerId> members,
-            Map<BrokerId, String> refusals,
+            Map<BrokerId, RequestException> refusals,
             Set<BrokerId> useless)
             throws InterruptedException {
         int partition = request.partition();
@@ -169,7 +177,7 @@ final class UncleanElection {
                 if (e.code() == ErrorCode.STORAGE_ERROR) {
                     useless.add(broker);
                 }
-                refusals.put(broker, String.valueOf(e.getMessage()));
+                refusals.put(broker, e);
             }
         }
         return Optional.empty();
@@ -191,7 +199,7 @@ final class UncleanElection {
         if (replica.role().leader().isPresent()) {
             throw new RequestException(ErrorCode.ELECTION_NOT_NEEDED, "the partition already has a leader");
         }
-        if (replica.log().bounds().endOffset() == 0) {
+        if (request.acceptsLoss() && replica.log().bounds().endOffset() == 0) {
             checkNoneDamaged(topic.replicas(request.partition()), needed);
         }
         try {
@@ -215,9 +223,11 @@ final class UncleanElection {
     /** Accepting the loss of a lost replica's records does not cover everything that is still readable in a damaged one. */
     private void checkNoneDamaged(List<BrokerId> replicas, List<BrokerId> needed) {
         leftOut(replicas, needed).ifPresent(damaged -> {
-            throw notAvailable("its log is empty, so electing it would drop what the damaged replica on '" + damaged
-                    + "' still has. Save that with 'gokafka storage dump', then delete the topic, or replace that"
-                    + " broker's disk and try again");
+            throw new RequestException(
+                    ErrorCode.INVALID_REQUEST,
+                    "its log is empty, so electing it would drop what the damaged replica on '" + damaged
+                            + "' still has. Save that with 'gokafka storage dump', then delete the topic, or replace that"
+                            + " broker's disk and try again");
         });
     }
 
