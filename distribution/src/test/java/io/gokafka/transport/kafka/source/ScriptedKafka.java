@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -136,6 +137,7 @@ public final class ScriptedKafka implements AutoCloseable {
             case METADATA -> metadata(broker);
             case DESCRIBE_ACLS -> acls(broker);
             case DESCRIBE_QUORUM -> quorum();
+            case OFFSET_FETCH -> new OffsetFetchResponseData();
             case LIST_GROUPS ->
                 new ListGroupsResponseData()
                         .setGroups(broker.groups.stream()
@@ -149,8 +151,12 @@ public final class ScriptedKafka implements AutoCloseable {
 
     private ApiVersionsResponseData versions(Broker broker) {
         ApiVersionsResponseData answer = new ApiVersionsResponseData();
-        List<ApiKeys> served = new ArrayList<>(
-                List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA, ApiKeys.DESCRIBE_ACLS, ApiKeys.LIST_GROUPS));
+        List<ApiKeys> served = new ArrayList<>(List.of(
+                ApiKeys.API_VERSIONS,
+                ApiKeys.METADATA,
+                ApiKeys.DESCRIBE_ACLS,
+                ApiKeys.LIST_GROUPS,
+                ApiKeys.OFFSET_FETCH));
         if (hasKraft) {
             served.add(ApiKeys.DESCRIBE_QUORUM);
             answer.supportedFeatures()
