@@ -3,9 +3,13 @@ package io.gokafka.consensus.jgroups.stack;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jgroups.Header;
 import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.raft.ELECTION;
+import org.jgroups.protocols.raft.RAFT;
 
 /**
  * Carries an encoded {@link io.gokafka.raft.message.RaftMessage}, or a note of the {@code jgroups-raft} plugin. Entries and snapshots go in
@@ -16,6 +20,15 @@ public final class RpcHeader extends Header {
     private static final int MAX_SIZE = 64 << 10;
 
     static {
+        // JGroups' registry is not thread-safe, so finish the other classes that register there, which another thread
+        // may be initializing.
+        for (Class<?> other : List.of(RAFT.class, ELECTION.class, SubView.class)) {
+            try {
+                MethodHandles.lookup().ensureInitialized(other);
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(e);
+            }
+        }
         ClassConfigurator.add(MAGIC_ID, RpcHeader.class);
     }
 
