@@ -4,10 +4,6 @@ import io.gokafka.api.record.BatchStream;
 import io.gokafka.api.record.InvalidBatchException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Verifies that consecutive entries read from a log are what was written. Each batch must match its checksum. Since the checksum covers
@@ -19,14 +15,6 @@ import java.util.stream.Stream;
  */
 public final class EntryVerifier {
     private static final long GONE = -1;
-
-    /** Small enough to stay in the CPU's cache between the read and the checksum. */
-    private static final int CHUNK_BYTES = 64 << 10;
-
-    /** The operating system reads into a direct buffer with one copy. When all are in use, a read takes a heap buffer instead of waiting. */
-    private static final Queue<ByteBuffer> CHUNKS = Stream.generate(() -> ByteBuffer.allocateDirect(CHUNK_BYTES))
-            .limit(Math.min(2L * Runtime.getRuntime().availableProcessors(), 32))
-            .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
 
     private final PartitionLog log;
     private final BatchStream stream = new BatchStream(this::batch);
@@ -57,10 +45,7 @@ public final class EntryVerifier {
             return new EntryRun(fromIndex, ByteBuffer.allocate(0));
         }
         try (LogSlice slice = read.get().slice()) {
-            ByteBuffer bytes = slice.toBuffer();
-            EntryVerifier verifier = new EntryVerifier(log, read.get().first());
-            verifier.accept(bytes.duplicate());
-            verifier.finish();
+            ByteBuffer bytes = new EntryVerifier(log, read.get().first()).copy(slice);
             return new EntryRun(read.get().first().index(), bytes);
         }
     }
@@ -82,19 +67,27 @@ public final class EntryVerifier {
      * @throws StorageException if they cannot be read
      */
     public void verify(LogSlice slice) {
-        ByteBuffer pooled = CHUNKS.poll();
-        ByteBuffer chunk = pooled != null ? pooled : ByteBuffer.allocate(Math.min(CHUNK_BYTES, slice.size()));
-        try {
-            for (int at = 0; at < slice.size(); at += chunk.limit()) {
-                slice.read(at, chunk.clear().limit(Math.min(chunk.capacity(), slice.size() - at)));
+        try (ReadBuffer buffer = ReadBuffer.take()) {
+            for (int at = 0; at < slice.size(); at += ReadBuffer.BYTES) {
+                ByteBuffer chunk = buffer.upTo(slice.size() - at);
+                slice.read(at, chunk);
                 accept(chunk.flip());
             }
             finish();
-        } finally {
-            if (pooled != null) {
-                CHUNKS.add(pooled);
-            }
         }
+    }
+
+    /**
+     * Copies the next entries to the heap and verifies the copy; the slice stays open.
+     *
+     * @throws CorruptLogException if they are corrupt
+     * @throws StorageException if they cannot be read
+     */
+    public ByteBuffer copy(LogSlice slice) {
+        ByteBuffer bytes = slice.toBuffer();
+        accept(bytes.duplicate());
+        finish();
+        return bytes;
     }
 
     private void accept(ByteBuffer bytes) {

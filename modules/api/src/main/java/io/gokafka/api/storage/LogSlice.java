@@ -11,9 +11,8 @@ import java.nio.channels.WritableByteChannel;
  */
 public interface LogSlice extends AutoCloseable {
     /** No batches. */
-    @SuppressWarnings(
-            "ClassInitializationDeadlock") // only this interface instantiates BufferSlice, so it is always initialized
-    // first
+    // Only this interface instantiates BufferSlice, so it is always initialized first.
+    @SuppressWarnings("ClassInitializationDeadlock")
     LogSlice EMPTY = new BufferSlice(ByteBuffer.allocate(0));
 
     /** A slice of bytes in memory. */

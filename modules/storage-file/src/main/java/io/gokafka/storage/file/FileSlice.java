@@ -2,6 +2,7 @@ package io.gokafka.storage.file;
 
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.ReadBuffer;
 import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,8 +15,6 @@ import java.util.List;
 /** Byte ranges in one or more consecutive segments. Their files stay open until the slice is closed. */
 final class FileSlice implements LogSlice {
     private static final int PROBE = 64 << 10;
-
-    private static final int COPY = 64 << 10;
 
     private record Part(Segment segment, long from, int size) {}
 
@@ -101,18 +100,18 @@ final class FileSlice implements LogSlice {
 
     /** Copies through a buffer. For other channels, such as TLS, the JDK's own fallback would copy only 8 KiB at a time. */
     private long copy(Part part, long within, long count, WritableByteChannel target) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(count, COPY));
-        long sent = 0;
-        while (sent < count) {
-            int length = (int) Math.min(count - sent, COPY);
-            read(part, within + sent, buffer.slice(0, length));
-            int taken = target.write(buffer.slice(0, length));
-            sent += taken;
-            if (taken < length) {
-                break;
+        try (ReadBuffer buffer = ReadBuffer.take()) {
+            long sent = 0;
+            while (sent < count) {
+                ByteBuffer bytes = buffer.upTo(count - sent);
+                read(part, within + sent, bytes.duplicate());
+                sent += target.write(bytes);
+                if (bytes.hasRemaining()) {
+                    break;
+                }
             }
+            return sent;
         }
-        return sent;
     }
 
     private void read(Part part, long within, ByteBuffer into) throws IOException {

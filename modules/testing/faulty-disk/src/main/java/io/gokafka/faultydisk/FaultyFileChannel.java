@@ -20,16 +20,20 @@ final class FaultyFileChannel extends FileChannel {
         T of(FileChannel channel) throws IOException;
     }
 
+    private static final int BLOCK = 4096;
+
     private final Disk disk;
     private final Disk.OpenFile file;
     private final boolean writable;
     private final boolean readable;
+    private final boolean isDirect;
 
-    FaultyFileChannel(Disk disk, Disk.OpenFile file, boolean writable, boolean readable) {
+    FaultyFileChannel(Disk disk, Disk.OpenFile file, boolean writable, boolean readable, boolean isDirect) {
         this.disk = disk;
         this.file = file;
         this.writable = writable;
         this.readable = readable;
+        this.isDirect = isDirect;
     }
 
     private <T> T use(Use<T> use) throws IOException {
@@ -79,7 +83,7 @@ final class FaultyFileChannel extends FileChannel {
     @Override
     public synchronized int write(ByteBuffer source) throws IOException {
         return writing(channel -> {
-            int written = disk.write(file, source, channel.position());
+            int written = writeAt(source, channel.position());
             channel.position(channel.position() + written);
             return written;
         });
@@ -98,7 +102,19 @@ final class FaultyFileChannel extends FileChannel {
 
     @Override
     public int write(ByteBuffer source, long position) throws IOException {
-        return writing(channel -> disk.write(file, source, position));
+        return writing(_ -> writeAt(source, position));
+    }
+
+    /** A direct write reaches only the disk's own cache, so until it is forced, it can be lost or torn like any other. */
+    private int writeAt(ByteBuffer source, long position) throws IOException {
+        if (isDirect
+                && (!source.isDirect()
+                        || source.alignmentOffset(source.position(), BLOCK) != 0
+                        || source.remaining() % BLOCK != 0
+                        || position % BLOCK != 0)) {
+            throw new IOException("a direct write of " + source + " at " + position + " is not aligned");
+        }
+        return disk.write(file, source, position);
     }
 
     @Override

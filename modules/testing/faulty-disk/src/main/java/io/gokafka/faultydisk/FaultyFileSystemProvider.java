@@ -76,15 +76,21 @@ final class FaultyFileSystemProvider extends FileSystemProvider {
                 disk,
                 disk.file(real, FileChannel.open(real, realOptions)),
                 writing,
-                !writing || options.contains(StandardOpenOption.READ));
+                !writing || options.contains(StandardOpenOption.READ),
+                options.stream().anyMatch(FaultyFileSystemProvider::isDirect));
         if (writing && options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
             channel.truncate(0);
         }
         return channel;
     }
 
+    /** Naming {@code ExtendedOpenOption.DIRECT} in code causes a compiler warning that cannot be suppressed. */
+    private static boolean isDirect(OpenOption option) {
+        return option.toString().equals("DIRECT");
+    }
+
     private static void checkSupported(Set<? extends OpenOption> options) {
-        if (!SUPPORTED.containsAll(options)) {
+        if (!options.stream().allMatch(option -> SUPPORTED.contains(option) || isDirect(option))) {
             throw new UnsupportedOperationException("the faulty disk opens no files with " + options);
         }
     }

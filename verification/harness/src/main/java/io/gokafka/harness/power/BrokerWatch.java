@@ -34,6 +34,7 @@ final class BrokerWatch {
     private boolean isCompacting;
     private boolean isRewriting;
     private boolean hasJustRewritten;
+    private boolean isDirect;
 
     BrokerWatch(Path log, Path data, Findings findings) {
         this.log = log;
@@ -71,6 +72,8 @@ final class BrokerWatch {
         } else if (line.contains(": compacted to index ")) {
             isCompacting = false;
             compactions++;
+        } else if (line.contains("Using direct I/O") || line.contains("direct I/O failed")) {
+            isDirect = line.contains("Using");
         } else if (DAMAGE.matcher(line).find()) {
             findings.add(Findings.Kind.REPORTED_DAMAGE, log.getFileName() + ": " + line);
         } else if (BrokerLogs.isErrorOrDefect(line) || FAILED_WORK.matcher(line).find()) {
@@ -102,6 +105,11 @@ final class BrokerWatch {
     /** An interrupted round of compaction never logs its end. */
     void brokerDied() {
         isCompacting = false;
+        isDirect = false;
+    }
+
+    boolean usesDirectWrites() {
+        return isDirect;
     }
 
     int finishedCompactions() {

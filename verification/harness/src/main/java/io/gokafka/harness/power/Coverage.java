@@ -24,6 +24,7 @@ final class Coverage {
     private int cuts;
     private int cutsInCompaction;
     private int cutsInRewrite;
+    private int cutsWithDirectWrites;
 
     Coverage(boolean needsRewrites, List<BrokerWatch> watches) {
         this.needsRewrites = needsRewrites;
@@ -39,6 +40,7 @@ final class Coverage {
                 .filter(_ -> aim != Moment.START) // a start may still have the unfinished copy of the cut before
                 .filter(work -> watches.stream().anyMatch(watch -> watch.isAt(work)))
                 .toList();
+        cutsWithDirectWrites += watches.stream().anyMatch(BrokerWatch::usesDirectWrites) ? 1 : 0;
         watches.forEach(BrokerWatch::brokerDied);
         cuts++;
         cutsInCompaction += interrupted.contains(Moment.COMPACTION) ? 1 : 0;
@@ -73,7 +75,7 @@ final class Coverage {
     }
 
     String summary() {
-        return "%d cuts, %d in a compaction, %d in a rewrite; %d compactions and %d rewrites finished"
-                .formatted(cuts, cutsInCompaction, cutsInRewrite, compactions(), rewrites());
+        return "%d cuts, %d in a compaction, %d in a rewrite, %d with direct I/O; %d compactions and %d rewrites finished"
+                .formatted(cuts, cutsInCompaction, cutsInRewrite, cutsWithDirectWrites, compactions(), rewrites());
     }
 }

@@ -36,7 +36,8 @@ final class Machines implements AutoCloseable {
         Path folder = scratch.folder(scenario);
         image = scratch.image();
         temporary = folder.resolve("tmp");
-        jvmOptions = "-XX:-UsePerfData -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + temporary;
+        jvmOptions = "-XX:-UsePerfData -XX:TieredStopAtLevel=1 -Dgokafka.test.mostly-direct=true -Djava.io.tmpdir="
+                + temporary;
         ids = IntStream.rangeClosed(1, scenario.brokers())
                 .mapToObj(number -> "node" + number)
                 .toList();

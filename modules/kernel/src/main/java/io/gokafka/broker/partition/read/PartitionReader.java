@@ -179,8 +179,8 @@ public final class PartitionReader {
     }
 
     /**
-     * Reads committed batches and verifies them, because not every client does. The read begins at the next batch with
-     * records. If there is none, the last batch is returned, so that a client can advance.
+     * Finds committed batches. The slice verifies them before it hands out any byte, because not every client does; if they are corrupt,
+     * it stops this replica and throws. The read begins at the next batch with records. If there is none, the last batch is returned, so that a client can advance.
      *
      * @throws RequestException {@code OFFSET_OUT_OF_RANGE} when the offset is below the start, or beyond the end of a proven leader;
      *     {@code NO_LEADER} when the leader cannot prove its leadership, when corrupt batches stop this replica, or when the storage has
@@ -251,7 +251,7 @@ public final class PartitionReader {
                         : limit;
                 PartitionLog log = replica.log();
                 return PlacedSlice.of(() -> log.entryAtOffset(from), () -> log.read(from, to, maxBytes))
-                        .map(read -> verified(read, offset, compactedAway))
+                        .<LogSlice>map(read -> new VerifiedSlice(log, read, clock, this::stop, offset, compactedAway))
                         .orElse(LogSlice.EMPTY);
             } catch (OffsetOutOfRangeException e) {
                 throw isTiered(offset) ? movedToTier() : outOfRange(offset);
@@ -322,17 +322,6 @@ public final class PartitionReader {
 
     private boolean isBeyondEnd(long offset) {
         return offset > Math.max(skippedBelow, replica.log().bounds().endOffset());
-    }
-
-    private LogSlice verified(PlacedSlice read, long from, long compactedAway) {
-        VerifiedSlice slice = new VerifiedSlice(replica.log(), read, clock, this::stop, from, compactedAway);
-        try {
-            slice.verify();
-            return slice;
-        } catch (RuntimeException e) {
-            slice.close();
-            throw e;
-        }
     }
 
     /** Runs a read. Corruption stops the replica, so that the log can be repaired and clients look for another leader. */

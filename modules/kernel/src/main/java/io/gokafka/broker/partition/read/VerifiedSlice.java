@@ -14,9 +14,9 @@ import java.time.InstantSource;
 import java.util.function.Function;
 
 /**
- * Stored batches on their way to a client. Verifying them brings them into the page cache, from which they are sent without a copy. If the
- * client is slow, they may be evicted and come from the disk again, so they are verified again. Corruption stops the replica, even if it is
- * only found while the bytes are sent.
+ * Stored batches on their way to a client. They are verified just before their first byte is used, so a response's later partitions are
+ * verified while the client receives the earlier ones. Verifying brings them into the page cache, from which they are sent without a copy.
+ * If the client is slow, they may be evicted and come from the disk again, so they are verified again. Corruption stops the replica.
  *
  * <p>Threading: for one thread at a time.
  */
@@ -30,6 +30,7 @@ final class VerifiedSlice implements LogSlice {
     private final Function<CorruptLogException, RequestException> onDamage;
     private final long from;
     private final long compactedAwayBelow;
+    private boolean isVerified;
     private long verifiedAt;
 
     /**
@@ -61,13 +62,14 @@ final class VerifiedSlice implements LogSlice {
     }
 
     /** @throws CorruptLogException if the batches are not what was written */
-    void verify() {
+    private void verify() {
         new EntryVerifier(log, read.first()).verify(read.slice());
         verifiedAt = clock.millis();
+        isVerified = true;
     }
 
     private LogSlice recentlyVerified() {
-        if (Math.abs(clock.millis() - verifiedAt) > CACHED.toMillis()) {
+        if (!isVerified || Math.abs(clock.millis() - verifiedAt) > CACHED.toMillis()) {
             verify();
         }
         return read.slice();
@@ -89,9 +91,18 @@ final class VerifiedSlice implements LogSlice {
     }
 
     @Override
+    public void read(int position, ByteBuffer into) {
+        try {
+            recentlyVerified().read(position, into);
+        } catch (CorruptLogException e) {
+            throw onDamage.apply(e);
+        }
+    }
+
+    @Override
     public ByteBuffer toBuffer() {
         try {
-            return recentlyVerified().toBuffer();
+            return new EntryVerifier(log, read.first()).copy(read.slice());
         } catch (CorruptLogException e) {
             throw onDamage.apply(e);
         }

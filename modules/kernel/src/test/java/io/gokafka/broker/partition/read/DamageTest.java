@@ -17,8 +17,10 @@ import io.gokafka.broker.partition.write.PartitionWorld;
 import io.gokafka.faultydisk.Faults;
 import io.gokafka.faultydisk.FaultyDisk;
 import io.gokafka.storage.file.FileStorageProvider;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -63,8 +65,25 @@ final class DamageTest {
     }
 
     private ErrorCode refusal(long offset) {
-        return assertThrows(RequestException.class, () -> reader().read(offset, 100_000))
+        return assertThrows(RequestException.class, () -> {
+                    try (LogSlice slice = reader().read(offset, 100_000)) {
+                        slice.toBuffer();
+                    }
+                })
                 .code();
+    }
+
+    @Test
+    void noByteOfASliceWithADamagedBatchIsSent() throws Exception {
+        DamagedFiles.flipABit(folder, "value 7");
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        try (LogSlice slice = reader().read(0, 100_000)) {
+            assertThrows(CorruptLogException.class, () -> slice.transferTo(0, 10, Channels.newChannel(sent)));
+            assertThrows(RequestException.class, () -> slice.read(0, ByteBuffer.allocate(10)));
+        }
+        assertEquals(0, sent.size());
+        assertInstanceOf(
+                CorruptLogException.class, world.partition().replica().fault().orElseThrow());
     }
 
     @Test
@@ -79,7 +98,7 @@ final class DamageTest {
     void whatIsDamagedElsewhereDoesNotKeepTheRestFromBeingRead() throws Exception {
         DamagedFiles.flipABit(folder, "value 7");
         try (LogSlice slice = reader().read(10, 100_000)) {
-            assertTrue(slice.size() > 0);
+            assertTrue(slice.toBuffer().hasRemaining());
         }
         assertTrue(world.partition().replica().fault().isEmpty());
     }
@@ -134,7 +153,9 @@ final class DamageTest {
     @Test
     void whatWasJustWrittenAndReadIsVerifiedToo() throws Exception {
         world.produced(plain("the newest"));
-        reader().read(20, 100_000).close();
+        try (LogSlice slice = reader().read(20, 100_000)) {
+            assertTrue(slice.toBuffer().hasRemaining());
+        }
         DamagedFiles.flipABit(folder, "the newest");
 
         assertEquals(ErrorCode.NO_LEADER, refusal(20));
@@ -143,6 +164,7 @@ final class DamageTest {
     @Test
     void whatWaitedForASlowClientIsVerifiedAgain() throws Exception {
         try (LogSlice slice = reader().read(0, 100_000)) {
+            assertEquals(10, slice.transferTo(0, 10, Channels.newChannel(OutputStream.nullOutputStream())));
             DamagedFiles.flipABit(folder, "value 7");
             world.advance(VerifiedSlice.CACHED.plusMillis(1));
 

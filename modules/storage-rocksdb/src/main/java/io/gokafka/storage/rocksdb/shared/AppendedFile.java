@@ -3,6 +3,7 @@ package io.gokafka.storage.rocksdb.shared;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** A file of the shared log that is open for appending, and its {@link FrameList}. Allows one writer and one fsync at a time. */
 final class AppendedFile implements Closeable {
@@ -22,7 +23,15 @@ final class AppendedFile implements Closeable {
     }
 
     static AppendedFile create(LogFolder folder, int number) throws IOException {
-        WrittenFile frames = WrittenFile.create(folder.file(number));
+        return create(folder, number, WrittenFile.create(folder.file(number)));
+    }
+
+    /** Creates a file for direct I/O, which takes only whole, aligned blocks. */
+    static AppendedFile createDirect(LogFolder folder, int number) throws IOException {
+        return create(folder, number, WrittenFile.createDirect(folder.file(number)));
+    }
+
+    private static AppendedFile create(LogFolder folder, int number, WrittenFile frames) throws IOException {
         try {
             return new AppendedFile(number, frames, WrittenFile.create(folder.frameList(number)));
         } catch (IOException e) {
@@ -38,6 +47,11 @@ final class AppendedFile implements Closeable {
     void write(ByteBuffer bytes, long position) throws IOException {
         frames.write(bytes, position);
         length = Math.max(length, position + bytes.remaining());
+    }
+
+    /** Writes consecutive buffers with one system call. */
+    void write(List<ByteBuffer> parts, long position) throws IOException {
+        frames.write(parts, position);
     }
 
     /**

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 final class Disk {
     static final String TEMPORARY = ".tmp";
 
+    /** Background work fsyncs after writing or freeing this much. In one large burst, it would delay the producers' fsyncs. */
+    static final long BACKGROUND_STEP_BYTES = 4L << 20;
+
     /** The JDK copies a heap buffer through a native buffer of the same size, and keeps that buffer for the thread. */
     private static final int MAX_CALL_BYTES = 256 << 10;
 

@@ -26,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Wires together the components of the storage. An instance lives from startup until a failure or close. Thread-safe. */
 final class Engine implements AutoCloseable {
@@ -36,6 +37,7 @@ final class Engine implements AutoCloseable {
      *
      * @param fileBytes the size at which the shared log rolls to a new file
      * @param writesThrough see {@link SharedLog.Options}
+     * @param direct creates the direct I/O of each start of the engine
      * @param inBackground false in tests: checkpoints and indexing then run on the caller's thread, space is freed only through
      *     {@link #reclaimer}, and {@code clock} is treated as monotonic
      */
@@ -45,6 +47,7 @@ final class Engine implements AutoCloseable {
             long fileBytes,
             Clock clock,
             boolean writesThrough,
+            Supplier<DirectWrites> direct,
             boolean inBackground,
             ReadAhead.Advice advice,
             SpaceWatch watch) {
@@ -92,12 +95,12 @@ final class Engine implements AutoCloseable {
         this.logs = new Logs(replay);
         AtomicReference<Checkpoint> latest = new AtomicReference<>(logs.checkpoint(salt, first.number(), files));
         SharedLog.Options how = new SharedLog.Options(salt, options.fileBytes(), options.writesThrough());
-        this.shared = new SharedLog(files.folder(), first, how, health, file -> {
+        this.shared = new SharedLog(files.folder(), first, how, options.direct().get(), health, file -> {
             files.add(file);
             latest.set(logs.checkpoint(salt, file, files));
         });
-        this.places = new Places(
-                replay.chunks(), index, files, shared::write, new ReadAhead(files.folder(), options.advice()));
+        this.places =
+                new Places(replay.chunks(), index, files, shared, new ReadAhead(files.folder(), options.advice()));
         this.checkpoints = new Checkpoints(
                 options.directory().checkpoints(),
                 latest,
@@ -235,6 +238,11 @@ final class Engine implements AutoCloseable {
     /** For tests. */
     Reclaimer reclaimer() {
         return reclaimer;
+    }
+
+    /** For tests. */
+    SharedLog shared() {
+        return shared;
     }
 
     /** For tests. */

@@ -1,6 +1,7 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.ReadBuffer;
 import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,24 +10,27 @@ import java.nio.channels.SelectableChannel;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * Batches that are still on disk; their files are pinned until the slice is closed. Large extents are sent with zero-copy transfers. Small
- * ones are copied into a buffer, because a system call and a packet for each would cost more than the copy.
+ * Batches in the shared log; their files are pinned until the slice is closed. Large extents in files are sent with zero-copy transfers.
+ * Small ones are copied into a buffer, because a system call and a packet for each would cost more than the copy. So are those in the
+ * {@link TailBuffer}, which a slow client must not hold up.
  */
 final class ExtentSlice implements LogSlice {
     private static final int MIN_TRANSFER_BYTES = 8 << 10;
-    private static final int GATHER_BYTES = 64 << 10;
+    private static final int GATHER_BYTES = ReadBuffer.BYTES;
 
     /** Copying a gap of this size is cheaper than another system call. */
     static final int MAX_GAP = 2 << 10;
 
     private final SharedFiles files;
+    private final LogTail tail;
     private final Extents extents;
     private final int[] pinned;
     private boolean closed;
 
     /** @throws MissingEntryException when a file is gone */
-    ExtentSlice(SharedFiles files, Extents extents) {
+    ExtentSlice(SharedFiles files, LogTail tail, Extents extents) {
         this.files = files;
+        this.tail = tail;
         this.extents = extents;
         this.pinned = extents.files();
         files.pin(pinned);
@@ -43,21 +47,18 @@ final class ExtentSlice implements LogSlice {
         boolean takesFiles = target instanceof SelectableChannel || target instanceof FileChannel;
         int from = (int) Math.min(position, size());
         int to = from + (int) Math.min(count, size() - from);
-        ByteBuffer gathered = null;
         int at = from;
         while (at < to) {
             int extent = extents.at(at);
             int wanted;
             long sent;
-            if (takesFiles && isLarge(extent)) {
+            if (takesFiles && isLargeAndInFile(extent)) {
                 wanted = Math.min(to, extents.start(extent + 1)) - at;
                 sent = files.transfer(extents.file(extent), positionOf(extent, at), wanted, target);
             } else {
-                gathered = gathered == null ? ByteBuffer.allocate(Math.min(to - at, GATHER_BYTES)) : gathered;
                 wanted = Math.min(to - at, GATHER_BYTES);
-                wanted = takesFiles ? beforeLarge(extent, at + wanted) - at : wanted;
-                fill(at, gathered.slice(0, wanted));
-                sent = target.write(gathered.slice(0, wanted));
+                wanted = takesFiles ? beforeTransfer(extent + 1, at + wanted) - at : wanted;
+                sent = copy(at, wanted, target);
             }
             at += (int) sent;
             if (sent < wanted) {
@@ -67,14 +68,26 @@ final class ExtentSlice implements LogSlice {
         return (long) at - from;
     }
 
+    private int copy(int from, int count, WritableByteChannel target) throws IOException {
+        try (ReadBuffer buffer = ReadBuffer.take()) {
+            ByteBuffer bytes = buffer.upTo(count);
+            fill(from, bytes);
+            return target.write(bytes);
+        }
+    }
+
+    private boolean isLargeAndInFile(int extent) {
+        return isLarge(extent) && !tail.holds(Place.of(extents.file(extent), extents.endPosition(extent) - 1));
+    }
+
     private boolean isLarge(int extent) {
         return extents.size(extent) >= MIN_TRANSFER_BYTES;
     }
 
-    /** Where the next large extent begins, or the limit. */
-    private int beforeLarge(int first, int limit) {
+    /** Where the next extent for a zero-copy transfer begins, or the limit. */
+    private int beforeTransfer(int first, int limit) {
         int extent = first;
-        while (extents.start(extent) < limit && !isLarge(extent)) {
+        while (extents.start(extent) < limit && !isLargeAndInFile(extent)) {
             extent++;
         }
         return Math.min(limit, extents.start(extent));
@@ -111,18 +124,25 @@ final class ExtentSlice implements LogSlice {
             long start = positionOf(first, at);
             if (last == first) {
                 int count = Math.min(to, extents.start(first + 1)) - at;
-                files.read(extents.file(first), start, into.slice(at - from, count));
+                read(extents.file(first), start, into.slice(at - from, count));
                 at += count;
                 continue;
             }
             int length = (int) (extents.endPosition(last) - start);
             span = span == null || span.capacity() < length ? ByteBuffer.allocate(length) : span;
-            files.read(extents.file(first), start, span.slice(0, length));
+            read(extents.file(first), start, span.slice(0, length));
             for (int extent = first; extent <= last; extent++) {
                 int count = Math.min(to, extents.start(extent + 1)) - at;
                 into.put(at - from, span, (int) (positionOf(extent, at) - start), count);
                 at += count;
             }
+        }
+    }
+
+    private void read(int file, long position, ByteBuffer into) {
+        int missing = tail.read(Place.of(file, position), into);
+        if (missing > 0) {
+            files.read(file, position, into.slice(0, missing));
         }
     }
 

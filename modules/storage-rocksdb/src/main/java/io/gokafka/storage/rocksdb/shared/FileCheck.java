@@ -81,7 +81,7 @@ final class FileCheck {
 
     private boolean readWindow() {
         int[] pinned = {file};
-        places.write().accept(Place.of(file, (long) windowStart + window.limit()));
+        places.tail().writeOut(Place.of(file, (long) windowStart + window.limit()));
         try {
             places.files().pin(pinned);
             try {

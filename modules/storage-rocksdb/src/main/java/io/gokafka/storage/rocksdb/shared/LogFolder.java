@@ -72,17 +72,17 @@ record LogFolder(Path path) {
     }
 
     /** Nothing happens when the file is missing. */
-    void delete(int file) throws IOException {
+    void delete(int file, Trash trash) throws IOException {
         if (Disk.sizeOf(kept(file)) >= 0 && Disk.sizeOf(file(file)) >= 0) {
             Files.move(file(file), kept(file), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } else {
-            Files.deleteIfExists(file(file));
+            trash.add(file(file));
         }
     }
 
     void deleteTemporaryFiles() throws IOException {
         for (Path file : Disk.list(path)) {
-            if (file.toString().endsWith(Disk.TEMPORARY)) {
+            if (file.toString().endsWith(Disk.TEMPORARY) && !Trash.holds(file)) {
                 Files.delete(file);
             }
         }

@@ -67,9 +67,14 @@ final class LogReader {
     private LogSlice slice(LogImage image, EntryWalk walk, Predicate<EntryWalk> wanted, int maxBytes) {
         long first = walk.before().index();
         Extents extents = walk.collect(wanted, maxBytes);
+        if (extents.count() == 0 || places.tail().holds(Place.of(extents.file(0), extents.position(0)))) {
+            return places.slice(extents);
+        }
         if (walk.before().index() - first >= MANY_ENTRIES && extents.count() <= MAX_WAITING_EXTENTS) {
             places.readAhead().only(image.number(), extents);
-        } else if (walk.usedDatabase() || extents.count() >= FAR_BEHIND_EXTENTS) {
+        } else if (walk.usedDatabase()
+                || extents.count() >= FAR_BEHIND_EXTENTS
+                || places.tail().wasDirect(extents.file(0))) {
             places.readAhead()
                     .after(
                             window,

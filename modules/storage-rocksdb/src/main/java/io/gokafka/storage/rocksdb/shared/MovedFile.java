@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A new file of moved entries. The file has a temporary name until it is published, and {@link #close} deletes an unpublished file. For one thread. */
 final class MovedFile implements AutoCloseable {
-    /** The fsync interval. A single large fsync at the end would delay the producers' fsyncs. */
-    private static final long SYNC_BYTES = 4L << 20;
 
     private final SharedFiles files;
     private final long salt;
@@ -43,7 +41,7 @@ final class MovedFile implements AutoCloseable {
         out.write(bytes.flip(), length);
         chunks.add(place, run);
         length += bytes.limit();
-        if (length - syncedLength >= SYNC_BYTES) {
+        if (length - syncedLength >= Disk.BACKGROUND_STEP_BYTES) {
             sync();
         }
     }

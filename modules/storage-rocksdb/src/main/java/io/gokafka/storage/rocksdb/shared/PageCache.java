@@ -28,31 +28,25 @@ final class PageCache {
     private PageCache() {}
 
     private static Optional<Calls> link() {
-        if (!"Linux".equals(System.getProperty("os.name"))) {
+        if (!CLibrary.isLinux()) {
             return Optional.empty();
         }
         ValueLayout number = ValueLayout.JAVA_INT;
         try {
             return Optional.of(new Calls(
-                    function(
+                    CLibrary.function(
                             "open",
                             FunctionDescriptor.of(number, ValueLayout.ADDRESS, number),
                             Linker.Option.firstVariadicArg(2)),
-                    function(
+                    CLibrary.function(
                             "posix_fadvise",
                             FunctionDescriptor.of(
                                     number, number, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, number)),
-                    function("close", FunctionDescriptor.of(number, number))));
+                    CLibrary.function("close", FunctionDescriptor.of(number, number))));
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "Read-ahead is disabled for old records: {0}", e.toString());
             return Optional.empty();
         }
-    }
-
-    @SuppressWarnings("restricted") // the signatures are those of the manual pages
-    private static MethodHandle function(String name, FunctionDescriptor signature, Linker.Option... options) {
-        Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, options);
     }
 
     /** Begins to read ranges of a file into the page cache. A file that cannot be opened is passed over. */
@@ -68,7 +62,7 @@ final class PageCache {
                     int _ = (int) calls.close().invokeExact(descriptor);
                 }
             } catch (Throwable e) {
-                throw new IllegalStateException("a C library call does not match its signature", e);
+                throw CLibrary.mismatch(e);
             }
         });
     }

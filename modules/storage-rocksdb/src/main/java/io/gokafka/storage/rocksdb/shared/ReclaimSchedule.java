@@ -84,6 +84,7 @@ final class ReclaimSchedule implements AutoCloseable {
     /** A failure here leaves all files as they were, so it fails no log. */
     private boolean tryToFree(boolean isDue) throws InterruptedException {
         try {
+            reclaimer.followLoad();
             places.files().deleteRetired();
             reclaimer.rollInPause();
             if (isDue) {

@@ -293,6 +293,11 @@ final class Reclaimer {
         return retired;
     }
 
+    /** See {@link SharedLog#followLoad}. */
+    void followLoad() {
+        shared.followLoad();
+    }
+
     /** Completes the active file when producers pause and the file is worth sorting or gathering. To be called about once a second. */
     void rollInPause() throws IOException {
         long end = shared.end();

@@ -71,6 +71,9 @@ record ReserveFile(Path path, long fileBytes) {
                 for (long at = size; at < wanted; at += BLOCK) {
                     random.nextBytes(block);
                     Disk.write(channel, ByteBuffer.wrap(block, 0, (int) Math.min(BLOCK, wanted - at)), at);
+                    if ((at + BLOCK) % Disk.BACKGROUND_STEP_BYTES < BLOCK) {
+                        channel.force(false);
+                    }
                 }
             }
         }

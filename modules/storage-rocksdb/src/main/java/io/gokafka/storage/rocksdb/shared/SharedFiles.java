@@ -30,7 +30,9 @@ final class SharedFiles implements AutoCloseable {
     private final ReadChannels channels;
     private final AtomicLong removals = new AtomicLong();
     private final AtomicInteger movedFiles;
-    private final Object deleting = new Object();
+
+    /** Guarded by itself. */
+    private final Trash trash;
 
     /** Guarded by {@code this}, as are the next two fields. */
     private final Set<Integer> present;
@@ -43,6 +45,7 @@ final class SharedFiles implements AutoCloseable {
     SharedFiles(LogFolder folder, RocksSettings settings, Checkpoint checkpoint) throws IOException {
         NavigableSet<Integer> found = folder.files();
         this.folder = folder;
+        this.trash = new Trash(folder);
         this.channels = new ReadChannels(folder, FileDescriptors.ofStorage(settings.maxOpenFiles()) / 2);
         this.movedFiles = new AtomicInteger(Math.max(checkpoint.movedFiles(), found.isEmpty() ? 0 : -found.first()));
         this.present = new HashSet<>(found);
@@ -106,10 +109,11 @@ final class SharedFiles implements AutoCloseable {
         retired.addAll(replaced);
     }
 
-    /** Deletes the retired files that nobody reads. */
+    /** Deletes the retired files that nobody reads, and waits until their space is free. */
     void deleteRetired() throws IOException {
-        synchronized (deleting) {
+        synchronized (trash) {
             deleteUnusedRetired();
+            trash.empty();
         }
     }
 
@@ -117,7 +121,7 @@ final class SharedFiles implements AutoCloseable {
         List<Integer> unused = unusedRetired();
         for (int file : unused) {
             channels.close(file);
-            folder.delete(file);
+            folder.delete(file, trash);
             synchronized (this) {
                 retired.remove(file);
             }

@@ -57,7 +57,7 @@ public final class SharedInspection implements StorageInspection {
                 replay.chunks(),
                 index,
                 files,
-                _ -> {},
+                LogTail.NONE,
                 new ReadAhead(files.folder(), (file, ranges) -> PageCache.willNeed(file, ranges)));
     }
 

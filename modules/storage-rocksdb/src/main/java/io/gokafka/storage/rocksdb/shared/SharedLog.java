@@ -4,31 +4,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * The write end of the shared log. Frames from all logs accumulate in one buffer, and a group commit writes it out and makes them all
- * durable with one fsync.
+ * The write end of the shared log. Frames from all logs accumulate in one {@link FrameSink}, and a group commit writes them out and makes
+ * them all durable with one fsync.
  *
  * <p>A frame is applied in memory under the same lock that assigns its place, so the state seen by a roll is exactly the state at the end
  * of the file.
  *
  * <p>Thread-safe.
  */
-final class SharedLog implements AutoCloseable {
-    /** Fits into a core's cache, from which the write call copies the bytes. */
-    private static final int BUFFER_BYTES = 256 << 10;
+final class SharedLog implements LogTail, AutoCloseable {
 
     /** Bounds the memory for the index of a file with tiny batches, and for its {@link FrameList}. */
     static final int MAX_ROWS_OF_FILE = 200_000;
 
-    /** Padding the file doubles the bytes written, which pays off only while the average fsync is at most this large. */
-    private static final int SMALL_SYNC_BYTES = 8 << 10;
-
-    private static final int SYNCS_OF_THE_AVERAGE = 8;
+    /** More than {@link RecentChunks} holds. */
+    private static final int RECENT_FILES = 8;
 
     /** Called under the append lock. */
     interface RollListener {
@@ -44,18 +43,24 @@ final class SharedLog implements AutoCloseable {
     record Options(long salt, long fileBytes, boolean writesThrough) {}
 
     /** The work of one group commit. */
-    private record Round(List<AppendedFile> sealed, AppendedFile active, long end, FrameList.Pending frames) {}
+    private record Round(
+            Disk.Operation<?> write,
+            List<AppendedFile> sealed,
+            AppendedFile active,
+            long end,
+            FrameList.Pending frames) {}
 
     private final LogFolder folder;
     private final Options options;
     private final Health health;
     private final RollListener listener;
     private final Padding padding;
+    private final DirectWrites direct;
 
-    /** The append lock. Guards the fields from here through {@link #written}. */
+    /** The append lock. Guards the fields from here through {@link #sink}. */
     private final ReentrantLock appending = new ReentrantLock();
 
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+    private final BufferedSink buffered;
 
     /** Complete files that are waiting for the next group commit, which fsyncs and closes them. */
     private final List<AppendedFile> sealed = new ArrayList<>();
@@ -68,15 +73,13 @@ final class SharedLog implements AutoCloseable {
     /** The batches in the active file, counting a frame without batches as one. Reset at each roll. */
     private int rows;
 
-    private long averageSyncBytes;
-
     /** The place at which the next frame starts. Only increases, because truncating a log appends a frame too. */
     private volatile long end;
 
-    /**
-     * Bytes before this place have been written to the operating system, and the buffer starts here. Between frames, at most {@link #end}.
-     */
-    private volatile long written;
+    private volatile FrameSink sink;
+
+    /** Those of the last {@link #RECENT_FILES} files that were written with direct I/O. */
+    private final Set<Integer> directFiles = ConcurrentHashMap.newKeySet();
 
     private final ReentrantLock turns = new ReentrantLock();
     private final Condition syncEnded = turns.newCondition();
@@ -84,11 +87,17 @@ final class SharedLog implements AutoCloseable {
     /** Whether a thread is running a group commit; at most one does. Guarded by {@link #turns}. */
     private boolean isSyncing;
 
-    /** Everything before this place is durable. Never above {@link #written}, and advanced only by the thread that fsyncs. */
+    /** Everything before this place is durable. Advanced only by the thread that fsyncs. */
     private volatile long synced;
 
     /** @param first an empty file whose directory entry is already durable */
-    SharedLog(LogFolder folder, AppendedFile first, Options options, Health health, RollListener listener) {
+    SharedLog(
+            LogFolder folder,
+            AppendedFile first,
+            Options options,
+            DirectWrites direct,
+            Health health,
+            RollListener listener) {
         this.folder = folder;
         this.active = first;
         this.options = options;
@@ -96,7 +105,9 @@ final class SharedLog implements AutoCloseable {
         this.listener = listener;
         this.padding = new Padding(options.salt());
         this.end = Place.startOf(first.number());
-        this.written = end;
+        this.direct = direct;
+        this.buffered = new BufferedSink(first, padding, options.fileBytes());
+        this.sink = buffered;
         this.synced = end;
     }
 
@@ -118,7 +129,7 @@ final class SharedLog implements AutoCloseable {
             }
             long place = put(frame);
             if (options.writesThrough()) {
-                writeBuffer();
+                sink.flush();
             }
             apply.accept(place);
             return end;
@@ -145,14 +156,53 @@ final class SharedLog implements AutoCloseable {
         }
     }
 
-    /** Hands the frames before a place to the operating system, so that a reader finds them in their file. */
-    void write(long upTo) {
-        if (written < upTo) {
+    /** Prepares direct I/O when the load rises, and ends it when the load is gone. To be called about once a second, by one thread. */
+    void followLoad() {
+        direct.prepare();
+        if (sink instanceof DirectSink && direct.policy().isOver()) {
             var _ = change(() -> {
-                writeBuffer();
+                beginNextFile();
                 return end;
             });
         }
+    }
+
+    @Override
+    public void prepare(Extents extents) {
+        int file = extents.file(0);
+        long behind = (Place.file(end) - file) * options.fileBytes() + Place.position(end) - extents.position(0);
+        if (!LogFolder.isMoved(file) && behind > direct.cacheBytes()) {
+            direct.policy().noteLaggingRead(extents.size());
+        }
+        if (!sink.isReadable(extents.lastPlace())) {
+            writeOut(extents.lastPlace());
+        }
+    }
+
+    @Override
+    public void writeOut(long upTo) {
+        if (synced < upTo) {
+            var _ = change(() -> {
+                sink.flush();
+                return end;
+            });
+        }
+    }
+
+    @Override
+    public boolean holds(long place) {
+        return direct.cache().filter(cache -> cache.holds(place)).isPresent();
+    }
+
+    @Override
+    public boolean wasDirect(int file) {
+        return directFiles.contains(file);
+    }
+
+    @Override
+    public int read(long place, ByteBuffer into) {
+        Optional<TailBuffer> cache = direct.cache();
+        return cache.isPresent() ? cache.get().read(place, into) : into.remaining();
     }
 
     /** Makes the frames before {@code upTo} durable. Callers that arrive during an fsync share the next one (group commit). */
@@ -202,6 +252,7 @@ final class SharedLog implements AutoCloseable {
     private void syncRound() {
         Round round = change(this::endRound);
         try {
+            var _ = round.write().run();
             for (AppendedFile file : round.sealed()) {
                 file.sync();
             }
@@ -219,12 +270,9 @@ final class SharedLog implements AutoCloseable {
     }
 
     private Round endRound() throws IOException {
-        writeBuffer();
-        averageSyncBytes += (Math.min(end - synced, BUFFER_BYTES) - averageSyncBytes) / SYNCS_OF_THE_AVERAGE;
-        if (averageSyncBytes <= SMALL_SYNC_BYTES) {
-            active.writeAhead(Place.position(end), options.fileBytes(), padding);
-        }
-        Round round = new Round(List.copyOf(sealed), active, end, unsynced);
+        long bytes = end - Math.max(synced, Place.startOf(active.number()));
+        direct.policy().noteRound(bytes);
+        Round round = new Round(sink.endRound(end - synced), List.copyOf(sealed), active, end, unsynced);
         sealed.clear();
         unsynced = new FrameList.Pending();
         return round;
@@ -248,9 +296,9 @@ final class SharedLog implements AutoCloseable {
     private long put(Frame frame) throws IOException {
         long place = end;
         FrameHeader header = frame.header(synced);
-        put(header.encode(options.salt(), place));
+        sink.put(header.encode(options.salt(), place));
         for (ByteBuffer part : frame.body()) {
-            put(part);
+            sink.put(part);
         }
         unsynced.add(place, frame);
         rows += Math.max(1, frame.entries());
@@ -258,37 +306,45 @@ final class SharedLog implements AutoCloseable {
         return place;
     }
 
-    private void put(ByteBuffer bytes) throws IOException {
-        for (int at = bytes.position(); at < bytes.limit(); ) {
-            if (!buffer.hasRemaining()) {
-                writeBuffer();
-            }
-            int count = Math.min(bytes.limit() - at, buffer.remaining());
-            buffer.put(buffer.position(), bytes, at, count).position(buffer.position() + count);
-            at += count;
-        }
-    }
-
-    private void writeBuffer() throws IOException {
-        if (buffer.position() > 0) {
-            active.write(buffer.flip(), Place.position(written));
-            long upTo = written + buffer.limit();
-            written = upTo;
-            buffer.clear();
-        }
-    }
-
     /** Leaves the fsync of the old file and the directory to the next group commit, so that appends do not wait for the disk. */
     private void beginNextFile() throws IOException {
         var _ = put(Frame.END);
-        writeBuffer();
-        AppendedFile next = AppendedFile.create(folder, Math.incrementExact(active.number()));
+        sink.flush();
+        AppendedFile next = create(Math.incrementExact(active.number()));
+        sink.begin(next);
         sealed.add(active);
         active = next;
         rows = 0;
         end = Place.startOf(next.number());
-        written = end;
         listener.began(next.number());
+    }
+
+    /** Creates a file, and chooses the sink that writes it. */
+    private AppendedFile create(int number) throws IOException {
+        directFiles.remove(number - RECENT_FILES);
+        Optional<TailBuffer> cache = direct.forNextFile();
+        if (cache.isPresent()) {
+            try {
+                AppendedFile file = AppendedFile.createDirect(folder, number);
+                sink = sink instanceof DirectSink ? sink : new DirectSink(cache.get(), padding);
+                directFiles.add(number);
+                return file;
+            } catch (IOException | UnsupportedOperationException e) {
+                AppendedFile file = createBuffered(number); // if this fails too, direct I/O was not the cause
+                direct.giveUp(e);
+                return file;
+            }
+        }
+        return createBuffered(number);
+    }
+
+    private AppendedFile createBuffered(int number) throws IOException {
+        AppendedFile file = AppendedFile.create(folder, number);
+        if (sink instanceof DirectSink) {
+            direct.cache().orElseThrow().clear();
+            sink = buffered;
+        }
+        return file;
     }
 
     /** Waits for any fsync in progress, but does not start one. Close the {@link Health} first. */

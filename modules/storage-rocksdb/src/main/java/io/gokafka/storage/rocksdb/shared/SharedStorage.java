@@ -67,12 +67,14 @@ public final class SharedStorage implements Storage {
      */
     public static Storage open(StorageContext context, RocksSettings settings, boolean writesThrough) {
         StorageDirectory directory = new StorageDirectory(context.directory());
+        int cacheBytes = writesThrough ? 0 : DirectWrites.cacheBytes(context.directory());
         return new SharedStorage(new Engine.Options(
                 directory,
                 settings,
                 fileBytes(context.directory(), settings),
                 context.clock(),
                 writesThrough,
+                () -> new DirectWrites(cacheBytes, DirectPolicy.create()),
                 true,
                 new PacedAdvice((file, ranges) -> PageCache.willNeed(file, ranges)),
                 new SpaceWatch()));

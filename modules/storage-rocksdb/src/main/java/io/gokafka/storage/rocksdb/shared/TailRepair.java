@@ -53,14 +53,14 @@ final class TailRepair {
 
     /**
      * Truncates a file and rewrites its unsynced tail. Another fsync alone is not enough: after a failed fsync, Linux marks the pages clean
-     * even though they never reached the disk.
+     * even though they never reached the disk. It starts at a block boundary, as the last direct write did.
      */
     private static long writeAgain(Path file, long from, long to) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             long length = Math.min(to, channel.size());
             channel.truncate(length);
             ByteBuffer bytes = ByteBuffer.allocate(COPY_BYTES);
-            for (long at = from; at < length; at += COPY_BYTES) {
+            for (long at = from & -TailBuffer.BLOCK; at < length; at += COPY_BYTES) {
                 Disk.write(channel, bytes.slice(0, Disk.read(channel, bytes, at)), at);
             }
             channel.force(true);

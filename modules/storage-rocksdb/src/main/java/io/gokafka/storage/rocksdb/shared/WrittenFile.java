@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -23,12 +25,14 @@ import java.util.concurrent.CompletionException;
  */
 final class WrittenFile implements Closeable {
     private final Path path;
+    private final Set<OpenOption> options;
     private final FileChannel spare;
     private final FileChannel forSyncs;
     private volatile FileChannel forWrites;
 
-    private WrittenFile(Path path, FileChannel spare, FileChannel channel) {
+    private WrittenFile(Path path, Set<OpenOption> options, FileChannel spare, FileChannel channel) {
         this.path = path;
+        this.options = options;
         this.spare = spare;
         this.forSyncs = channel;
         this.forWrites = channel;
@@ -36,10 +40,30 @@ final class WrittenFile implements Closeable {
 
     /** Creates or truncates a file. Its directory entry is durable only after the directory is fsynced. */
     static WrittenFile create(Path path) throws IOException {
+        return create(path, Set.of(StandardOpenOption.WRITE));
+    }
+
+    /** Like {@link #create}, but the writes bypass the page cache. */
+    static WrittenFile createDirect(Path path) throws IOException {
+        return create(path, Set.of(StandardOpenOption.WRITE, directOption()));
+    }
+
+    /** Naming the constant in code causes a compiler warning that cannot be suppressed. */
+    private static OpenOption directOption() throws IOException {
+        try {
+            return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("this Java runtime has no direct I/O", e);
+        }
+    }
+
+    private static WrittenFile create(Path path, Set<OpenOption> options) throws IOException {
         FileChannel spare = Disk.uninterruptibly(() -> Disk.create(path));
         try {
-            return new WrittenFile(path, spare, FileChannel.open(path, StandardOpenOption.WRITE));
-        } catch (IOException e) {
+            return new WrittenFile(path, options, spare, FileChannel.open(path, options));
+        } catch (IOException | RuntimeException e) {
             Disk.closeQuietly(spare);
             throw e;
         }
@@ -47,9 +71,25 @@ final class WrittenFile implements Closeable {
 
     /** Writes the remaining bytes; the buffer's position stays. For one thread at a time. */
     void write(ByteBuffer bytes, long position) throws IOException {
+        write(() -> Disk.write(openForWrites(), bytes, position));
+    }
+
+    /** Like {@link #write(ByteBuffer, long)}, for consecutive buffers, none of which is empty. */
+    void write(List<ByteBuffer> parts, long position) throws IOException {
+        write(() -> {
+            ByteBuffer[] left = parts.stream().map(ByteBuffer::duplicate).toArray(ByteBuffer[]::new);
+            FileChannel channel = openForWrites().position(position);
+            while (left[left.length - 1].hasRemaining()) {
+                channel.write(left);
+            }
+            return true;
+        });
+    }
+
+    private void write(Disk.Operation<?> attempt) throws IOException {
         while (true) {
             try {
-                var _ = Disk.uninterruptibly(() -> Disk.write(openForWrites(), bytes, position));
+                var _ = Disk.uninterruptibly(attempt);
                 return;
             } catch (ClosedChannelException e) {
                 if (!spare.isOpen()) {
@@ -61,7 +101,7 @@ final class WrittenFile implements Closeable {
 
     private FileChannel openForWrites() throws IOException {
         if (!forWrites.isOpen() && spare.isOpen()) {
-            forWrites = FileChannel.open(path, StandardOpenOption.WRITE);
+            forWrites = FileChannel.open(path, options);
         }
         return forWrites;
     }

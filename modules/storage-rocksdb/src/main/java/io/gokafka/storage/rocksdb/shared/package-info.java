@@ -27,6 +27,9 @@
  *       ({@link io.gokafka.storage.rocksdb.shared.Reclaimer}).
  * </ol>
  *
+ * <p>Under load, the active file is written around the page cache ({@link io.gokafka.storage.rocksdb.shared.DirectWrites}), which changes
+ * neither its format nor its fsyncs.
+ *
  * <p><b>Failure.</b> A failed write or fsync fails all logs, because the contents of the shared file are then unknown. Corruption fails
  * only the logs whose frames are affected.
  *

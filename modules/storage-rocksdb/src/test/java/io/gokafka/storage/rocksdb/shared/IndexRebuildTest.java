@@ -47,7 +47,7 @@ final class IndexRebuildTest {
                     _ -> {},
                     checkpoint.file());
             places = new Places(
-                    new RecentChunks(), index, files, _ -> {}, new ReadAhead(storage.folder(), (_, _) -> {}));
+                    new RecentChunks(), index, files, LogTail.NONE, new ReadAhead(storage.folder(), (_, _) -> {}));
             reader = new LogReader(checkpoint.logs()::getFirst, places);
         }
 

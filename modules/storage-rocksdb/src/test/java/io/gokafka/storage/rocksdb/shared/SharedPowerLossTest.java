@@ -17,7 +17,11 @@ import org.junit.jupiter.api.Tag;
 @Tag("ci")
 class SharedPowerLossTest extends PowerLossContract {
     private final Random random = new Random(1);
-    private final SteppedProvider provider = new SteppedProvider(this::loseSomeOf);
+    private final SteppedProvider provider = new SteppedProvider(this::loseSomeOf, this::direct);
+
+    DirectWrites direct() {
+        return SteppedProvider.NEVER_DIRECT.get();
+    }
 
     @Override
     protected StorageProvider provider() {

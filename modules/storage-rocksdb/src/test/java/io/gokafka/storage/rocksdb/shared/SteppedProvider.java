@@ -24,19 +24,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The shared log without threads of its own, so that a seed decides everything. Space is freed after each change that leaves dead bytes. Opening a
  * storage ends the storage before, as the end of a process would.
  */
 final class SteppedProvider implements StorageProvider {
+    static final Supplier<DirectWrites> NEVER_DIRECT = () -> new DirectWrites(0, () -> false);
+
     private final StorageProvider real = new RocksStorageProvider();
     private final Map<String, SharedStorage> opened = new HashMap<>();
     private final Consumer<Path> beforeStart;
+    private final Supplier<DirectWrites> direct;
 
     /** @param beforeStart is given the index's directory */
     SteppedProvider(Consumer<Path> beforeStart) {
+        this(beforeStart, NEVER_DIRECT);
+    }
+
+    SteppedProvider(Consumer<Path> beforeStart, Supplier<DirectWrites> direct) {
         this.beforeStart = beforeStart;
+        this.direct = direct;
+    }
+
+    /** Writes three of four files with direct I/O, through a cache so small that it wraps and evicts all the time. */
+    static DirectWrites mostlyDirect() {
+
+        DirectWrites direct = new DirectWrites(4 * TailBuffer.BLOCK, DirectPolicy.mostly());
+        direct.prepare();
+        return direct;
     }
 
     static Settings settings(String fileSize) {
@@ -49,10 +66,22 @@ final class SteppedProvider implements StorageProvider {
     }
 
     static SharedStorage openStepped(StorageContext context, ReadAhead.Advice advice) {
+        return openStepped(context, advice, NEVER_DIRECT);
+    }
+
+    static SharedStorage openStepped(StorageContext context, ReadAhead.Advice advice, Supplier<DirectWrites> direct) {
         StorageDirectory directory = new StorageDirectory(context.directory());
         RocksSettings settings = RocksSettings.of(context.settings());
         return new SharedStorage(new Engine.Options(
-                directory, settings, settings.fileSize(), context.clock(), false, false, advice, new SpaceWatch()));
+                directory,
+                settings,
+                settings.fileSize(),
+                context.clock(),
+                false,
+                direct,
+                false,
+                advice,
+                new SpaceWatch()));
     }
 
     static void reclaim(SharedStorage storage) {
@@ -93,7 +122,7 @@ final class SteppedProvider implements StorageProvider {
         Optional.ofNullable(opened.remove(context.directory().toString()))
                 .ifPresent(storage -> storage.engine().abandon());
         beforeStart.accept(new StorageDirectory(context.directory()).index());
-        SharedStorage storage = openStepped(context, (_, _) -> {});
+        SharedStorage storage = openStepped(context, (_, _) -> {}, direct);
         opened.put(context.directory().toString(), storage);
         return new Reclaiming(storage);
     }
