@@ -149,6 +149,16 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         }
     }
 
+    /** The bytes that were received but not read yet, including the TLS overhead of those that are still encrypted. For the reader. */
+    public int buffered() {
+        reading.lock();
+        try {
+            return reader.buffered();
+        } finally {
+            endReading();
+        }
+    }
+
     /** Writes all that remains. */
     @Override
     public int write(ByteBuffer source) throws IOException {

@@ -107,6 +107,10 @@ final class TlsReader {
         }
     }
 
+    int buffered() {
+        return records.remaining() + plain.remaining();
+    }
+
     void runTasks() {
         for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
             task.run();

@@ -3,6 +3,7 @@ package io.gokafka.api.transport;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Fetch;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Watches one reader's partitions between fetches. A transport with fetch sessions waits here, and then fetches only the partitions that
@@ -21,6 +22,16 @@ public interface FetchWatch extends AutoCloseable {
      *     unchanged since it was last returned
      */
     Set<TopicPartition> await(Fetch changes) throws InterruptedException;
+
+    /**
+     * Like {@link #await(Fetch)}, for a thread that must not be interrupted. The default implementation waits the full time.
+     *
+     * @param abandoned ends the wait when it completes
+     * @throws InterruptedException also if the wait was abandoned
+     */
+    default Set<TopicPartition> await(Fetch changes, CompletableFuture<?> abandoned) throws InterruptedException {
+        return await(changes);
+    }
 
     /** Stops watching a partition. Does nothing for a partition that is not watched. */
     void forget(TopicPartition partition);

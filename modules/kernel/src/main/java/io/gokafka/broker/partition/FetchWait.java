@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +114,7 @@ public final class FetchWait<K> implements AutoCloseable {
     private final Set<Watcher> changing = new LinkedHashSet<>();
 
     private volatile WakeUp wakeUp = new WakeUp();
+    private BooleanSupplier isAbandoned = () -> false;
 
     /** Creates a wait that watches no partitions yet. */
     public FetchWait() {}
@@ -158,6 +161,12 @@ public final class FetchWait<K> implements AutoCloseable {
         }
     }
 
+    /** Makes the waits until the next call throw {@link InterruptedException} once a future has completed, on any thread. */
+    public void endOn(CompletableFuture<?> abandoned) {
+        isAbandoned = abandoned::isDone;
+        var _ = abandoned.whenComplete((_, _) -> wakeUp.wake());
+    }
+
     /**
      * Waits for new bytes.
      *
@@ -169,6 +178,9 @@ public final class FetchWait<K> implements AutoCloseable {
         wakeUp = new WakeUp(); // for this thread
         for (long now = System.nanoTime(); deadline - now > 0; now = System.nanoTime()) {
             wakeUp.reset();
+            if (isAbandoned.getAsBoolean()) {
+                throw new InterruptedException("the fetch was abandoned");
+            }
             takeWoken();
             long sleep = deadline - now;
             long growth = 0;

@@ -8,6 +8,7 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.transport.CallerRuns;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.read.CommittedSlice;
@@ -16,6 +17,7 @@ import io.gokafka.broker.tier.TieredReads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Handles fetch requests: waits until enough data is available, then reads it. */
 final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
@@ -34,6 +36,18 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
     FetchHandler(TopicLookup lookup, Failures failures) {
         this.lookup = lookup;
         this.failures = failures;
+    }
+
+    @Override
+    public CompletableFuture<Fetch.Result> handle(Fetch request, RequestContext context) {
+        if (request.maxWait().isPositive() || !CallerRuns.isAllowed()) {
+            return BlockingHandler.super.handle(request, context);
+        }
+        try {
+            return CompletableFuture.completedFuture(answer(request, context));
+        } catch (InterruptedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     @Override

@@ -28,8 +28,8 @@ public final class ScheduleTargets {
                 : requested;
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // images are immutable, and comparing all topics would cost more than the scan
+    // Images are immutable, and comparing all topics would cost more than the scan.
+    @SuppressWarnings("ReferenceEquality")
     private Set<String> targets(ClusterImage image) {
         Known last = known;
         if (last.topics() != image.topics()) {

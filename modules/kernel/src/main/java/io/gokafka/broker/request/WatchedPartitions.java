@@ -3,11 +3,11 @@ package io.gokafka.broker.request;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
+import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.transport.FetchWatch;
 import io.gokafka.broker.partition.FetchWait;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.read.PartitionReader;
-import io.gokafka.broker.partition.read.StoredBatches;
 import io.gokafka.broker.tier.TieredReads;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Decides when a fetch has waited long enough. A partition that has been read to the end costs nothing until it changes.
@@ -47,6 +48,12 @@ final class WatchedPartitions implements FetchWatch {
 
     @Override
     public Set<TopicPartition> await(Fetch changes) throws InterruptedException {
+        return await(changes, new CompletableFuture<>());
+    }
+
+    @Override
+    public Set<TopicPartition> await(Fetch changes, CompletableFuture<?> abandoned) throws InterruptedException {
+        wait.endOn(abandoned);
         Duration timeout = changes.maxWait().compareTo(MAX_WAIT) < 0 ? changes.maxWait() : MAX_WAIT;
         long deadline = System.nanoTime() + timeout.toNanos();
         Set<TopicPartition> changed = want(changes);
@@ -135,7 +142,7 @@ final class WatchedPartitions implements FetchWatch {
         if (missing == 1) {
             return ENOUGH;
         }
-        try (StoredBatches read = reader.find(from.offset(), from.maxBytes(), isolation)) {
+        try (LogSlice read = reader.read(from.offset(), from.maxBytes(), isolation)) {
             // A read stops before an internal log entry, and waiting would not make it any longer.
             boolean endsEarly = read.size() < missing
                     && reader.hasMoreThan(from.offset(), mark.end(), read.size(), from.maxBytes());

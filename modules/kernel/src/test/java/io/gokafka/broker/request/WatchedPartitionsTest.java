@@ -2,6 +2,7 @@ package io.gokafka.broker.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.Fetch;
@@ -72,6 +73,21 @@ final class WatchedPartitionsTest {
         assertFalse(changed.isDone());
         world.produce("t", 1, TestBatches.plain("a"));
         assertEquals(List.of(1), Await.result(changed));
+    }
+
+    @Test
+    void anAbandonedWaitEndsWithoutInterruptingItsThread() {
+        CompletableFuture<Boolean> abandoned = new CompletableFuture<>();
+        CompletableFuture<Boolean> isInterrupted = new CompletableFuture<>();
+        Thread thread = Thread.startVirtualThread(() -> {
+            assertThrows(
+                    InterruptedException.class,
+                    () -> watch.await(new Fetch(List.of(), 1, MUCH, LONG, false), abandoned));
+            isInterrupted.complete(Thread.interrupted());
+        });
+        Await.until("the wait sleeps", () -> thread.getState() == Thread.State.WAITING);
+        abandoned.complete(true);
+        assertFalse(Await.result(isInterrupted));
     }
 
     @Test

@@ -33,7 +33,8 @@ public class KafkaRequests extends Measured {
             new Endpoint(ServerSettings.NAME),
             Rights.ALL,
             new Throttle(Quotas.NONE, System::nanoTime),
-            new UnservedClients(System::nanoTime));
+            new UnservedClients(System::nanoTime),
+            Thread::startVirtualThread);
     private final Login login = Login.as(Session.ANONYMOUS);
     private final Sink sink = new Sink();
     private final RequestMemory budget = new RequestMemory(BUDGET, System::nanoTime);

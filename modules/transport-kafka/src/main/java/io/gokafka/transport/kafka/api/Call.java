@@ -9,6 +9,7 @@ import io.gokafka.api.security.Session;
 import io.gokafka.api.transport.TopicDirectory;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -23,6 +24,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * @param login the connection's authentication state
  * @param cleanups the connection's cleanups
  * @param history the connection's request history
+ * @param responder runs a long poll on the thread that will send its response, which has nothing else to do until then
  */
 public record Call(
         short version,
@@ -32,7 +34,8 @@ public record Call(
         Rights rights,
         Login login,
         Cleanups cleanups,
-        ClientHistory history) {
+        ClientHistory history,
+        Executor responder) {
     /** Creates the first call on a connection. */
     public Call(
             short version,
@@ -42,7 +45,16 @@ public record Call(
             Rights rights,
             Login login,
             Cleanups cleanups) {
-        this(version, context, new Endpoint(endpoint), hangUp, rights, login, cleanups, new ClientHistory());
+        this(
+                version,
+                context,
+                new Endpoint(endpoint),
+                hangUp,
+                rights,
+                login,
+                cleanups,
+                new ClientHistory(),
+                Thread::startVirtualThread);
     }
 
     /** Creates a call with security disabled. */

@@ -6,6 +6,7 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.Right;
+import io.gokafka.api.transport.CallerRuns;
 import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.transport.kafka.api.Call;
 import io.gokafka.transport.kafka.api.KafkaErrors;
@@ -122,15 +123,14 @@ final class FetchCall {
         }
         Fetch fetch =
                 fetch(changes.get(), request.maxWaitMs(), !request.rackId().isEmpty());
-        Thread waiter = Thread.ofVirtual().name("Fetch").start(() -> awaitAndRead(next, watch.get(), fetch));
-        onCancel(waiter::interrupt);
+        call.responder().execute(() -> CallerRuns.during(() -> awaitAndRead(next, watch.get(), fetch)));
         return answer;
     }
 
     private void awaitAndRead(FetchContext.Incremental next, SessionWatch watch, Fetch fetch) {
         boolean isLent = true;
         try {
-            List<FetchKey> changed = watch.await(fetch);
+            List<FetchKey> changed = watch.await(fetch, abandoned);
             isLent = false;
             next.session().giveBack(watch, next.epoch());
             submit(next.session().toRead(changed), 0);

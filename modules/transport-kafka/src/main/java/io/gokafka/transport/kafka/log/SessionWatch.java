@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -68,10 +69,10 @@ final class SessionWatch implements AutoCloseable {
         return Optional.of(partitions);
     }
 
-    /** See {@link FetchWatch#await}. */
-    List<FetchKey> await(Fetch fetch) throws InterruptedException {
+    /** See {@link FetchWatch#await(Fetch, CompletableFuture)}. */
+    List<FetchKey> await(Fetch fetch, CompletableFuture<?> abandoned) throws InterruptedException {
         List<FetchKey> changed = new ArrayList<>();
-        watch.await(fetch).forEach(name -> changed.add(Objects.requireNonNull(keys.get(name))));
+        watch.await(fetch, abandoned).forEach(name -> changed.add(Objects.requireNonNull(keys.get(name))));
         return changed;
     }
 

@@ -3,6 +3,7 @@ package io.gokafka.transport.kafka.server;
 import io.gokafka.api.DeferredWakeUps;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.CpuThreads;
+import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.transport.kafka.api.ConnectionEndException;
 import io.gokafka.transport.kafka.api.SliceRecords;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -25,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Sends one connection's responses in request order as they complete. Responses that are ready at the same time are sent together.
  *
  * <p>{@link #run} is the body of the connection's second thread. It is woken when the next response is ready, not when its request arrives,
- * so a single request costs one wake-up. The lane bounds the queue.
+ * so a single request costs one wake-up. The lane bounds the queue. A long poll, which is alone in the lane, also waits and
+ * reads on this thread.
  */
-final class AnswerWriter {
+final class AnswerWriter implements Executor {
     private static final System.Logger LOG = System.getLogger(AnswerWriter.class.getName());
 
     /** A request that is charged this much memory has thousands of parts, and so does its response. */
@@ -36,6 +39,7 @@ final class AnswerWriter {
     /** The responses to send. An empty element marks the end. */
     private final Queue<Optional<PendingAnswer>> queue = new ConcurrentLinkedQueue<>();
 
+    private final Queue<Runnable> longPolls = new ConcurrentLinkedQueue<>();
     private final Deque<PendingAnswer> held = new ArrayDeque<>();
     private final AnswerSender sender;
     private final Lane lane;
@@ -69,6 +73,23 @@ final class AnswerWriter {
         }
     }
 
+    /** Runs a long poll, even if the connection is closing. It must end soon after its response is canceled, and must not throw. */
+    @Override
+    public void execute(Runnable longPoll) {
+        longPolls.add(longPoll);
+        wake();
+    }
+
+    /** Runs a long poll, or else waits for the next wake-up. */
+    private void pollOrPark() {
+        Runnable longPoll = longPolls.poll();
+        if (longPoll != null) {
+            longPoll.run();
+        } else {
+            LockSupport.park(this);
+        }
+    }
+
     /**
      * See {@link AnswerSender#sendZeroAhead}. The caller must be alone in the lane, which means that all earlier responses have been sent.
      */
@@ -88,23 +109,24 @@ final class AnswerWriter {
     }
 
     private void wake() {
-        LockSupport.unpark(writer);
+        Thread thread = writer;
+        if (!Thread.currentThread().equals(thread)) {
+            LockSupport.unpark(thread);
+        }
     }
 
     /**
      * Runs until all responses are sent, or until one cannot be sent, which makes the connection unusable. Returns whether all were sent.
      */
-    boolean run() {
-        writer = Thread.currentThread();
+    boolean run(BusyThreads threads) {
         try {
-            boolean more = true;
-            while (more) {
-                more = sendNext();
-            }
+            threads.repeat(this::sendNext);
             return true;
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Lost connection from {0}: {1}", remote, e.getMessage());
-        } catch (ConnectionEndException e) {
+        } catch (ConnectionEndException
+                | CorruptLogException
+                | RequestException e) { // a corrupt replica logs its own error
             LOG.log(Level.DEBUG, "Closing connection from {0}: {1}", remote, e.getMessage());
         } catch (InterruptedException | CancellationException e) {
             LOG.log(Level.DEBUG, "Discarding pending responses to {0}: {1}", remote, e.getMessage());
@@ -125,15 +147,16 @@ final class AnswerWriter {
 
     /** Waits until the next response is ready, or for the end. */
     private Optional<PendingAnswer> take() throws IOException, InterruptedException {
+        writer = Thread.currentThread();
         if (!isNextAnswered()) {
             flush();
         }
-        while (!isNextReady()) {
+        while (!isNextReady() || (!isCutOff && !longPolls.isEmpty())) {
             progress.writer(Progress.Writer.IDLE);
             if (!queue.isEmpty()) {
                 progress.asked();
             }
-            LockSupport.park(this);
+            pollOrPark();
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
@@ -228,6 +251,7 @@ final class AnswerWriter {
         while (!held.isEmpty()) {
             drop(held.remove());
         }
+        writer = Thread.currentThread();
         isDropping = true;
         boolean ended = sentAll;
         while (!ended) {
@@ -239,6 +263,7 @@ final class AnswerWriter {
                 ended = next.isEmpty();
             }
         }
+        longPolls.forEach(Runnable::run); // all are canceled by now, and only release their resources
     }
 
     private void drop(PendingAnswer pending) {

@@ -21,8 +21,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client connection, served by two virtual threads: one reads requests and dispatches them to their APIs, and the other waits for the
- * responses and sends them. This lets several of a producer's batches be in flight at once while responses stay in order.
+ * One client connection, served by two threads: one reads requests and dispatches them to their APIs, and the other waits for the
+ * responses and sends them. This lets several of a producer's batches be in flight at once while responses stay in order. The threads are
+ * virtual, except while the connection is {@linkplain BusyThreads busy}.
  */
 final class Connection {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
@@ -94,13 +95,15 @@ final class Connection {
         this.wrongProtocolReply = limits.wrongProtocolReply();
         link = new Link(channel, received, admission, entrance);
         throttle = new Throttle(entrance.security().quotas(), limits.nanos());
-        dispatcher = new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle, limits.unserved());
+
         this.onEnd = onEnd;
         progress = new Progress(limits.nanos());
         metadataTimer = new MetadataTimer(limits.nanos());
         newLogin = new NewLogin(progress, throttle, limits.nanos());
         frames = new FrameReader(link.in(), limits.frames(), limits.memory(), progress, this::cutOffSlow);
         answers = new AnswerWriter(link.out(), lane, progress, remote);
+        dispatcher =
+                new Dispatcher(entrance.endpoint(), entrance.security().rights(), throttle, limits.unserved(), answers);
         throttledProduce = new ThrottledProduce(throttle, answers);
         reader = Thread.ofVirtual().name("kafka-reader " + remote).unstarted(this::read);
         writer = Thread.ofVirtual().name("kafka-writer " + remote).unstarted(this::write);
@@ -119,11 +122,11 @@ final class Connection {
         try {
             throttle.admit(remote);
             Login login = link.enter();
-            boolean more = true;
-            while (more) {
-                more = (login.expectsBareMessage() ? takeBare(login) : takeNext(login)) && !draining;
+            limits.threads().repeat(() -> {
+                boolean more = (login.expectsBareMessage() ? takeBare(login) : takeNext(login)) && !draining;
                 isKafkaClient |= more;
-            }
+                return more;
+            });
         } catch (BadRequestException e) {
             refuse(e);
         } catch (IOException | InterruptedException | RequestException e) {
@@ -323,7 +326,7 @@ final class Connection {
     private void write() {
         boolean sentAll = false;
         try {
-            sentAll = answers.run();
+            sentAll = answers.run(limits.threads());
             progress.writer(Progress.Writer.WRITING);
             if (!isTurnedAway()) {
                 link.sayGoodbye();

@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
  * @param wrongProtocolReply responds to clients that use other protocols
  * @param start holds back requests while the broker is starting
  * @param isServing whether the broker is currently serving requests
+ * @param threads serves the busiest connections
  * @param nanos a clock like {@link System#nanoTime}
  */
 record ConnectionLimits(
@@ -25,4 +26,5 @@ record ConnectionLimits(
         WrongProtocolReply wrongProtocolReply,
         StartGate start,
         BooleanSupplier isServing,
+        BusyThreads threads,
         LongSupplier nanos) {}

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -43,11 +44,13 @@ final class Dispatcher {
     private final Rights rights;
     private final Throttle throttle;
     private final UnservedClients unserved;
+    private final Executor responder;
     private final Cleanups cleanups = new Cleanups();
     private final ClientHistory history = new ClientHistory();
 
     /** Creates a dispatcher for requests that arrive on one listener. */
-    Dispatcher(Endpoint endpoint, Rights rights, Throttle throttle, UnservedClients unserved) {
+    Dispatcher(Endpoint endpoint, Rights rights, Throttle throttle, UnservedClients unserved, Executor responder) {
+        this.responder = responder;
         this.unserved = unserved;
         this.rights = rights;
         this.throttle = throttle;
@@ -97,7 +100,8 @@ final class Dispatcher {
                 : null;
         AtomicBoolean isLast = new AtomicBoolean();
         RequestContext client = new RequestContext(text(header.clientId()), remote, BrokerProof.NONE, session);
-        Call call = new Call(version, client, endpoint, () -> isLast.set(true), rights, login, cleanups, history);
+        Call call = new Call(
+                version, client, endpoint, () -> isLast.set(true), rights, login, cleanups, history, responder);
         boolean staysHere = cheap.isPresent() || Login.isStep(api.key()) || (hasRights && WAITING.contains(api.key()));
         CompletableFuture<? extends ApiMessage> answer =
                 staysHere ? api.answer(body, call) : answerOnCpuThreads(api, body, call);

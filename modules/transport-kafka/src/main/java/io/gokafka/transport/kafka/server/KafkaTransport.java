@@ -76,6 +76,7 @@ public final class KafkaTransport implements Transport {
                 new WrongProtocolReply(broker, settings.grpc(), System::nanoTime),
                 new StartGate(broker),
                 broker::isOpen,
+                new BusyThreads(BusyThreads.usualMax(), System::nanoTime),
                 System::nanoTime);
         Connections connections = new Connections(
                 FileDescriptors.connections("kafka-max-connections", settings.maxConnections(), 3), limits, security);
