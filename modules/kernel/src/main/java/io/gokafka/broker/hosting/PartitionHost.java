@@ -6,6 +6,7 @@ import io.gokafka.api.TopicNames;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.Storage;
+import io.gokafka.broker.hosting.PartitionJobs.Urgency;
 import io.gokafka.broker.hosting.ReplicaFaults.Remedy;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -29,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -66,8 +69,8 @@ public final class PartitionHost implements AutoCloseable {
     private final Releases releases;
     private final Creations creations = new Creations(FIRST_LEADER);
 
-    /** Held while a log is deleted, because another thread may be deleting the same log as an orphan. */
-    private final Object deletion = new Object();
+    /** Removals share this lock, and so their fsyncs. Deleting an orphan excludes them, because it may concern the same log. */
+    private final ReadWriteLock deletion = new ReentrantReadWriteLock();
 
     private final AtomicBoolean looksAtAll = new AtomicBoolean();
     private long lookedAtAll = System.nanoTime();
@@ -196,11 +199,14 @@ public final class PartitionHost implements AutoCloseable {
     }
 
     void deleteOrphan(LogId id) {
-        synchronized (deletion) {
+        deletion.writeLock().lock();
+        try {
             if (!jobs.isInUse(id)) { // a job that starts later finds that the topic is gone
                 LOG.log(Level.INFO, "Deleting log {0} because its topic no longer exists", id);
                 storage.delete(id);
             }
+        } finally {
+            deletion.writeLock().unlock();
         }
     }
 
@@ -332,7 +338,7 @@ public final class PartitionHost implements AutoCloseable {
         jobs.add(
                 key,
                 ClusterImage.logId(topic, key.partition()),
-                first,
+                first ? Urgency.AWAITED : Urgency.NORMAL,
                 whole,
                 failure -> opened(topic, key, failure, isAnew));
     }
@@ -402,7 +408,7 @@ public final class PartitionHost implements AutoCloseable {
         configured.remove(key);
         LogId log = partition.replica().id();
         AtomicBoolean isDeleted = new AtomicBoolean();
-        jobs.add(key, log, false, () -> isDeleted.set(delete(partition, isProven)), failure -> {
+        jobs.add(key, log, Urgency.BACKGROUND, () -> isDeleted.set(delete(partition, isProven)), failure -> {
             failure.ifPresent(e -> LOG.log(
                     Level.WARNING, "Cannot delete the log of " + partition.name() + " yet: " + e.getMessage(), e));
             if (!isDeleted.get()) {
@@ -418,8 +424,11 @@ public final class PartitionHost implements AutoCloseable {
         if (!isProven.getAsBoolean()) {
             return false;
         }
-        synchronized (deletion) {
+        deletion.readLock().lock();
+        try {
             storage.delete(partition.replica().id());
+        } finally {
+            deletion.readLock().unlock();
         }
         LOG.log(Level.INFO, "Removed the replica of {0}", partition.name());
         return true;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs slow partition work, such as opening logs. Jobs run concurrently, but only one per partition. They run in order, except that those a
- * request is waiting for go first.
+ * Runs slow partition work, such as opening logs. Jobs run concurrently, but only one per partition. They run in order of their
+ * {@link Urgency}, and then of their arrival.
  *
  * <p>Threading: jobs run on virtual threads, which exit when idle. A job's follow-up runs when the worker of the {@link PartitionHost}
  * calls {@link #settle}; until then the partition is busy. Any thread may call {@link #prefer} and {@link #isInUse}.
@@ -27,6 +28,15 @@ import org.jspecify.annotations.Nullable;
 final class PartitionJobs implements Loop, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+
+    /** The order in which queued jobs run. */
+    enum Urgency {
+        /** A request is waiting for the partition, or soon will be. */
+        AWAITED,
+        NORMAL,
+        /** Nobody waits for the job, such as the removal of a replica. */
+        BACKGROUND
+    }
 
     interface Limit {
         /** How many jobs may run concurrently; at least 1. Called from any thread. */
@@ -37,6 +47,7 @@ final class PartitionJobs implements Loop, AutoCloseable {
     private final Runnable onEnd;
     private final LinkedHashMap<PartitionKey, Runnable> preferred = new LinkedHashMap<>();
     private final LinkedHashMap<PartitionKey, Runnable> others = new LinkedHashMap<>();
+    private final LinkedHashMap<PartitionKey, Runnable> background = new LinkedHashMap<>();
     private final Set<Thread> threads = new LinkedHashSet<>();
     private final Map<PartitionKey, LogId> busy = new ConcurrentHashMap<>();
     private final Queue<Runnable> ended = new ConcurrentLinkedQueue<>();
@@ -79,10 +90,9 @@ final class PartitionJobs implements Loop, AutoCloseable {
      *
      * @param key the partition, which must not be busy
      * @param log the partition's log
-     * @param first whether the job goes ahead of those that nobody is waiting for
      * @param then the follow-up, which receives the job's exception, if any
      */
-    void add(PartitionKey key, LogId log, boolean first, Runnable job, Consumer<Optional<RuntimeException>> then) {
+    void add(PartitionKey key, LogId log, Urgency urgency, Runnable job, Consumer<Optional<RuntimeException>> then) {
         busy.put(key, log);
         Runnable whole = () -> {
             Optional<RuntimeException> failure = attempt(job);
@@ -96,9 +106,17 @@ final class PartitionJobs implements Loop, AutoCloseable {
             if (closed) {
                 return;
             }
-            (first ? preferred : others).putLast(key, whole);
+            queueOf(urgency).putLast(key, whole);
             startThread();
         }
+    }
+
+    private SequencedMap<PartitionKey, Runnable> queueOf(Urgency urgency) {
+        return switch (urgency) {
+            case AWAITED -> preferred;
+            case NORMAL -> others;
+            case BACKGROUND -> background;
+        };
     }
 
     /** Starts running subsequently added jobs on threads. */
@@ -136,7 +154,7 @@ final class PartitionJobs implements Loop, AutoCloseable {
 
     /** Moves a partition's queued job ahead of those that nobody is waiting for. */
     synchronized void prefer(PartitionKey key) {
-        Runnable job = others.remove(key);
+        Runnable job = others.containsKey(key) ? others.remove(key) : background.remove(key);
         if (job != null) {
             preferred.putLast(key, job);
         }
@@ -171,15 +189,19 @@ final class PartitionJobs implements Loop, AutoCloseable {
             threads.remove(Thread.currentThread());
             return null;
         }
-        if (!preferred.isEmpty() || !others.isEmpty()) {
+        if (!preferred.isEmpty() || !others.isEmpty() || !background.isEmpty()) {
             startThread(); // the limit may have risen
         }
         return next;
     }
 
     private synchronized @Nullable Runnable poll() {
-        Map.@Nullable Entry<PartitionKey, Runnable> first = (preferred.isEmpty() ? others : preferred).pollFirstEntry();
-        return first == null ? null : first.getValue();
+        for (Urgency urgency : Urgency.values()) {
+            if (!queueOf(urgency).isEmpty()) {
+                return queueOf(urgency).pollFirstEntry().getValue();
+            }
+        }
+        return null;
     }
 
     /** Interrupts the running jobs, drops the queued jobs, and waits up to {@link #TIMEOUT} for the threads. */
@@ -190,6 +212,7 @@ final class PartitionJobs implements Loop, AutoCloseable {
             closed = true;
             preferred.clear();
             others.clear();
+            background.clear();
             running = new ArrayList<>(threads);
         }
         running.forEach(Thread::interrupt);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.LogId;
+import io.gokafka.broker.hosting.PartitionJobs.Urgency;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.tck.consensus.Await;
 import java.util.ArrayList;
@@ -48,7 +49,11 @@ final class PartitionJobsTest {
     }
 
     private void add(int partition, boolean first) {
-        jobs.add(key(partition), log(partition), first, () -> done.add(partition), failure -> {});
+        add(partition, first ? Urgency.AWAITED : Urgency.NORMAL);
+    }
+
+    private void add(int partition, Urgency urgency) {
+        jobs.add(key(partition), log(partition), urgency, () -> done.add(partition), failure -> {});
     }
 
     private void holdUp() {
@@ -56,7 +61,7 @@ final class PartitionJobsTest {
         jobs.add(
                 key(99),
                 log(99),
-                false,
+                Urgency.NORMAL,
                 () -> {
                     begun.countDown();
                     awaitGate();
@@ -87,13 +92,25 @@ final class PartitionJobsTest {
     }
 
     @Test
+    void removalsYieldToLaterCreationsUnlessSomebodyWaitsForThem() {
+        holdUp();
+        add(0, Urgency.BACKGROUND);
+        add(1, Urgency.BACKGROUND);
+        add(2, Urgency.NORMAL);
+        jobs.prefer(key(1));
+        gate.countDown();
+        Await.until("all are done", () -> done.size() == 3);
+        assertEquals(List.of(1, 2, 0), done);
+    }
+
+    @Test
     void aPartitionIsBusyUntilItsEndIsSettled() {
         List<Optional<RuntimeException>> heard = new ArrayList<>();
         RuntimeException why = new IllegalStateException("it fails");
         jobs.add(
                 key(0),
                 log(0),
-                false,
+                Urgency.NORMAL,
                 () -> {
                     throw why;
                 },
@@ -131,7 +148,7 @@ final class PartitionJobsTest {
         try (PartitionJobs busy = new PartitionJobs(_ -> PartitionJobs.max(false), () -> {})) {
             busy.begin();
             for (int partition = 0; partition < count; partition++) {
-                busy.add(key(partition), log(partition), false, job, _ -> {});
+                busy.add(key(partition), log(partition), Urgency.NORMAL, job, _ -> {});
             }
             Await.until("the jobs are under way", () -> begun.get() > 100);
             Thread.startVirtualThread(() -> begunBeforeTheOther.set(begun.get()))
