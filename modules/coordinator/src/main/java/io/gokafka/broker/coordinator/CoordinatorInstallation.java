@@ -23,9 +23,10 @@ public final class CoordinatorInstallation {
         CoordinatorRuntime<C> runtime = new CoordinatorRuntime<>(
                 type, kernel.metadata(), kernel.hosted(), kernel.directory(), kernel.router()::isOpen);
         context.addInternalTopic(new InternalTopic(type.topic(), type.name(), partitions, since, runtime::open));
-        context.addJob(Worker.of(type.name() + "-ticks", CoordinatorRuntime.TICK_INTERVAL, () -> {
-            var _ = runtime.tick(); // a slow partition does not hold up the others
-        }));
+        context.addJob(
+                Worker.whileActive(type.name() + "-ticks", CoordinatorRuntime.TICK_INTERVAL, runtime.activity(), () -> {
+                    var _ = runtime.tick(); // a slow partition does not hold up the others
+                }));
         return runtime;
     }
 }

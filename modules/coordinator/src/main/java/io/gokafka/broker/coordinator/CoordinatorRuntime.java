@@ -16,6 +16,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.thread.Activity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ import java.util.function.Function;
  * @param <C> the coordinator of one partition
  */
 public final class CoordinatorRuntime<C extends Coordinator> {
-    /** How often the broker calls {@link #tick}. */
+    /** How often the broker calls {@link #tick}, unless no coordinator has been used for a minute. */
     public static final Duration TICK_INTERVAL = Duration.ofMillis(100);
 
     private final CoordinatorType<?, C> type;
@@ -47,6 +48,7 @@ public final class CoordinatorRuntime<C extends Coordinator> {
     private final LocalPartitions hosted;
     private final ClusterDirectory directory;
     private final BooleanSupplier isServing;
+    private final Activity activity = new Activity(System::nanoTime);
     private final ListingGaps gaps = new ListingGaps(System::nanoTime);
 
     /**
@@ -76,7 +78,11 @@ public final class CoordinatorRuntime<C extends Coordinator> {
     public HostedPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config) {
         HostedPartition partition = CoordinatorPartition.open(type, name, id, storage, config);
         gaps.onRole(name.partition(), false);
-        partition.replica().addRoleListener(role -> gaps.onRole(name.partition(), role instanceof Role.Leader));
+        activity.note();
+        partition.replica().addRoleListener(role -> {
+            gaps.onRole(name.partition(), role instanceof Role.Leader);
+            activity.note();
+        });
         return partition;
     }
 
@@ -123,7 +129,13 @@ public final class CoordinatorRuntime<C extends Coordinator> {
                         ErrorCode.NOT_COORDINATOR, "the leader of " + topic() + "-" + partition + " has changed"));
     }
 
+    /** Notes requests and role changes. A minute after the last one, only timeouts of at least that length can be pending. */
+    Activity activity() {
+        return activity;
+    }
+
     private Optional<C> leading(int partition) {
+        activity.note();
         return hosted.find(topic(), partition)
                 .filter(p -> p.replica().isLeader() && p.replica().hasBegun())
                 .flatMap(this::coordinatorOf);

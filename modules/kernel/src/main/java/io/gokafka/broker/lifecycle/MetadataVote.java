@@ -54,7 +54,7 @@ final class MetadataVote {
                 LOG.log(
                         Level.WARNING,
                         "The metadata log may have lost its last writes, and is waiting for a leader or for all of {0}. If one of"
-                                + " them is lost for good and none becomes leader, start this broker once with"
+                                + " them is permanently lost and none becomes leader, start this broker once with"
                                 + " --set metadata-accept-loss=true",
                         voters);
             }

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Does one thing again and again on a virtual thread: soon after each {@link #wake}, and at the latest after an interval. What
@@ -15,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 public final class Worker implements Loop, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
 
-    private static final long STEP_NANOS = 100_000_000;
+    private static final long[] STEP_NANOS = {1_000_000_000, 500_000_000, 100_000_000};
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
     /** What it does; may block. */
     public interface Task {
@@ -25,11 +27,11 @@ public final class Worker implements Loop, AutoCloseable {
 
     private final Semaphore signal = new Semaphore(0);
     private final Task task;
-    private final Duration interval;
+    private final Supplier<Duration> interval;
     private final Thread thread;
     private volatile boolean closed;
 
-    private Worker(String name, Duration interval, Task task) {
+    private Worker(String name, Supplier<Duration> interval, Task task) {
         this.task = task;
         this.interval = interval;
         this.thread = Thread.ofVirtual().name(name).unstarted(this::work);
@@ -44,7 +46,14 @@ public final class Worker implements Loop, AutoCloseable {
 
     /** Makes one that works from {@link #begin} on, for an owner whose parts wake it. */
     public static Worker of(String name, Duration interval, Task task) {
-        return new Worker(name, interval, task);
+        return new Worker(name, () -> interval, task);
+    }
+
+    /** Like {@link #of}, for a short interval that matters only while there is activity. Otherwise it works once a second. */
+    public static Worker whileActive(String name, Duration interval, Activity activity, Task task) {
+        Worker worker = new Worker(name, () -> activity.isRecent() ? interval : IDLE_INTERVAL, task);
+        activity.onResume(worker::wake);
+        return worker;
     }
 
     /** Starts it, once; it works at once. */
@@ -93,7 +102,7 @@ public final class Worker implements Loop, AutoCloseable {
         try {
             while (!closed) {
                 step();
-                signal.tryAcquire(pauseNanos(interval, System.nanoTime()), TimeUnit.NANOSECONDS);
+                signal.tryAcquire(pauseNanos(interval.get(), System.nanoTime()), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -103,7 +112,12 @@ public final class Worker implements Loop, AutoCloseable {
     /** Ends a pause of whole steps up to one step early, so that the workers of an idle broker share their wake-ups. */
     static long pauseNanos(Duration interval, long now) {
         long nanos = TimeUnit.NANOSECONDS.convert(interval);
-        return nanos % STEP_NANOS != 0 ? nanos : nanos - Math.floorMod(now + nanos, STEP_NANOS);
+        for (long step : STEP_NANOS) {
+            if (nanos % step == 0) {
+                return nanos - Math.floorMod(now, step);
+            }
+        }
+        return nanos;
     }
 
     private void attempt() throws InterruptedException {

@@ -1,6 +1,8 @@
 package io.gokafka.broker.thread;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
@@ -8,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class WorkerTest {
@@ -27,7 +30,28 @@ final class WorkerTest {
     void pausesEndTogetherAndNeverLate() {
         assertEquals(70_000_000, Worker.pauseNanos(Duration.ofMillis(100), 430_000_000));
         assertEquals(490_000_000, Worker.pauseNanos(Duration.ofMillis(500), 10_000_000));
+        assertEquals(2_300_000_000L, Worker.pauseNanos(Duration.ofSeconds(3), 700_000_000));
         assertEquals(250_000_000, Worker.pauseNanos(Duration.ofMillis(250), 10_000_000));
+    }
+
+    @Test
+    void onlyTheFirstUseAfterAnIdleMinuteWakesAWorker() throws InterruptedException {
+        AtomicLong nanos = new AtomicLong();
+        Activity activity = new Activity(nanos::get);
+        Worker worker = Worker.whileActive("test", Duration.ofMillis(100), activity, () -> {});
+        assertFalse(activity.isRecent());
+        activity.note();
+        assertTrue(worker.step());
+
+        nanos.addAndGet(Activity.RECENT.toNanos() - 1);
+        assertTrue(activity.isRecent());
+        activity.note();
+        assertFalse(worker.step());
+
+        nanos.addAndGet(Activity.RECENT.toNanos());
+        assertFalse(activity.isRecent());
+        activity.note();
+        assertTrue(worker.step());
     }
 
     @Test

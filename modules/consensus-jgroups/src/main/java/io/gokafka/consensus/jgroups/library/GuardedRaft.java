@@ -50,6 +50,7 @@ final class GuardedRaft extends RAFT {
         this.group = group;
         this.store = store;
         setId(ID);
+        UnusedStatistics.shrink(this);
         raftId(self.value());
         log(store);
         last_appended = store.lastAppended();

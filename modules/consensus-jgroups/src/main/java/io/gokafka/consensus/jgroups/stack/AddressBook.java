@@ -59,10 +59,15 @@ final class AddressBook {
     /** The addresses to probe now. Starts a background lookup if a peer is missing or this broker's own name is unresolved. */
     Set<PhysicalAddress> toAsk(Set<BrokerId> presentNow) {
         present = presentNow;
-        if (own.isUnresolved() || !presentNow.containsAll(peers.names().keySet())) {
+        if (!isComplete(presentNow)) {
             lookUps.again();
         }
         return own.isKnown() ? peers.all() : Set.of();
+    }
+
+    /** Whether these brokers include all peers, and this broker's own name is resolved. */
+    boolean isComplete(Set<BrokerId> brokers) {
+        return !own.isUnresolved() && brokers.containsAll(peers.names().keySet());
     }
 
     private void lookUp() {

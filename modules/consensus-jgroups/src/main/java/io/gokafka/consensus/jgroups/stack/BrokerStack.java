@@ -6,10 +6,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.MERGE3;
-import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
-import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.Protocol;
 
@@ -18,10 +16,6 @@ import org.jgroups.stack.Protocol;
  * version.
  */
 final class BrokerStack {
-    /**
-     * Brokers that connect to each other simultaneously lose their first messages, so retransmission must be well within the join timeout.
-     */
-    private static final int RETRANSMIT_MS = 100;
 
     private static final int JOIN_MS = 1_500;
 
@@ -44,15 +38,15 @@ final class BrokerStack {
 
     static Protocol[] protocols(QuietTcp transport, PeerDiscovery discovery, JGroupsSettings settings) {
         long failureMs = settings.failureTimeout().toMillis();
+        Retransmission retransmission = new Retransmission(discovery::isSettled);
         return new Protocol[] {
             transport,
             discovery,
             new MERGE3().setMinInterval(200).setMaxInterval(800),
             new FD_ALL3().setTimeout(failureMs).setInterval(Math.max(100, failureMs / 5)),
             new VERIFY_SUSPECT2().setTimeout(settings.verifyTimeout().toMillis()),
-            onTimerThread(
-                    new NAKACK2().useMcastXmit(false).logDiscardMessages(false).setXmitInterval(RETRANSMIT_MS)),
-            onTimerThread(new UNICAST3().setXmitInterval(RETRANSMIT_MS)),
+            retransmission.multicast(),
+            retransmission.unicast(),
             new STABLE(),
             new GMS()
                     .setJoinTimeout(JOIN_MS)
@@ -83,10 +77,5 @@ final class BrokerStack {
         tcp.setTimeServiceInterval(500);
         tcp.setBufferedInputStreamSize(READ_AT_ONCE);
         return tcp;
-    }
-
-    /** A send only queues its message ({@link PeerQueue}), so the checks for retransmissions need no thread of their own. */
-    private static Protocol onTimerThread(Protocol protocol) {
-        return protocol.setValue("sends_can_block", false);
     }
 }

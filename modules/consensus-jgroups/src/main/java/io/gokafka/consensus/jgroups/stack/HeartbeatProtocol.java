@@ -7,6 +7,7 @@ import io.gokafka.raft.health.PeerMonitor;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Message;
@@ -24,8 +25,10 @@ final class HeartbeatProtocol extends Protocol implements PeerEvents {
 
     private final BrokerId self;
     private final PeerMonitor<Address> monitor;
+    private final Supplier<Set<BrokerId>> reachable;
 
-    HeartbeatProtocol(BrokerId self, PeerMonitor<Address> monitor) {
+    HeartbeatProtocol(BrokerId self, PeerMonitor<Address> monitor, Supplier<Set<BrokerId>> reachable) {
+        this.reachable = reachable;
         this.self = self;
         this.monitor = monitor;
     }
@@ -63,6 +66,11 @@ final class HeartbeatProtocol extends Protocol implements PeerEvents {
     @Override
     public void connectionBroke(Address process) {
         monitor.connectionBroke(process);
+    }
+
+    @Override
+    public Set<BrokerId> reachable() {
+        return reachable.get();
     }
 
     @Override

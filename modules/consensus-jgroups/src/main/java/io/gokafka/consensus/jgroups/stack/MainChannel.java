@@ -91,7 +91,7 @@ public final class MainChannel implements AutoCloseable {
         channel.addAddressGenerator(() -> process);
         admitted = View.create(process, 0, process);
         monitor = new PeerMonitor<>(self, settings.failureTimeout(), settings.verifyTimeout(), timers, new Links());
-        heartbeats = new HeartbeatProtocol(self, monitor);
+        heartbeats = new HeartbeatProtocol(self, monitor, this::reachable);
         transport.events(heartbeats);
         channel.setReceiver(new Views());
     }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -31,6 +32,10 @@ final class PeerDiscovery extends TCPPING {
     /** The timeout of the initial discovery. Peers that miss it are presumed down, so that a broker starting alone is not held up. */
     private static final int FIRST_LOOK_MS = 250;
 
+    /** A settled cluster runs only one in this many of MERGE3's periodic discoveries. */
+    private static final int SETTLED_SHARE = 8;
+
+    private final AtomicInteger skipped = new AtomicInteger();
     private final CountDownLatch bound = new CountDownLatch(1);
     private final BrokerId self;
     private final AddressBook book;
@@ -62,7 +67,10 @@ final class PeerDiscovery extends TCPPING {
     }
 
     @Override
-    public Object down(Event event) {
+    public @Nullable Object down(Event event) {
+        if (event.getType() == Event.FIND_MBRS_ASYNC && isSettled() && skipped.incrementAndGet() % SETTLED_SHARE != 0) {
+            return null;
+        }
         Object result = super.down(event);
         if (event.getType() == Event.ADD_PHYSICAL_ADDRESS) {
             Tuple<Address, @Nullable PhysicalAddress> told = event.getArg();
@@ -72,6 +80,11 @@ final class PeerDiscovery extends TCPPING {
             bound.countDown();
         }
         return result;
+    }
+
+    /** Whether every peer is in JGroups' view and reachable, so that nobody is joining, leaving or cut off. */
+    boolean isSettled() {
+        return book.isComplete(present()) && book.isComplete(tcp.events().reachable());
     }
 
     private void note(Address member, @Nullable PhysicalAddress address) {

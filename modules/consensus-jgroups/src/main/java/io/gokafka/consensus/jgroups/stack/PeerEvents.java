@@ -1,5 +1,6 @@
 package io.gokafka.consensus.jgroups.stack;
 
+import io.gokafka.api.BrokerId;
 import java.util.Set;
 import org.jgroups.Address;
 
@@ -16,6 +17,11 @@ interface PeerEvents {
 
     /** The last connection to a process has ended. */
     default void connectionBroke(Address process) {}
+
+    /** The brokers that the groups can reach. */
+    default Set<BrokerId> reachable() {
+        return Set.of();
+    }
 
     /** The processes whose connections are needed, whatever the view of JGroups says. */
     default Set<Address> watched() {

@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.decision.ReassignmentDecisions;
+import io.gokafka.broker.thread.Activity;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -45,6 +46,7 @@ public final class MoveWatch implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final View view;
     private final Confirmation confirmation;
+    private final Activity activity = new Activity(System::nanoTime);
     private final Worker worker;
     /** The last image that had no reassignment with a known leader. Passes are skipped until the image changes. */
     private ClusterImage still = ClusterImage.EMPTY;
@@ -54,7 +56,9 @@ public final class MoveWatch implements AutoCloseable {
         this.metadata = metadata;
         this.view = view;
         this.confirmation = confirmation;
-        this.worker = Worker.start("moves", INTERVAL, this::pass);
+        this.worker = Worker.whileActive("moves", INTERVAL, activity, this::pass);
+        metadata.onChange(_ -> activity.note());
+        worker.begin();
     }
 
     @SuppressWarnings("ReferenceEquality") // images never change: another one is another object
@@ -68,6 +72,7 @@ public final class MoveWatch implements AutoCloseable {
             still = image;
             return;
         }
+        activity.note();
         Map<PartitionKey, List<BrokerId>> voters = new HashMap<>();
         for (Map.Entry<BrokerId, Set<UUID>> asked : topics.entrySet()) {
             voters.putAll(votersAt(image, asked.getKey(), List.copyOf(asked.getValue())));

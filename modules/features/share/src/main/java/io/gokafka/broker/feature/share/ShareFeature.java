@@ -133,7 +133,7 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
         groups.beforeCreation((group, client) -> budget.admit("share group", group, client));
         groups.beforeDeletion(offsets::deleteAll);
 
-        context.addJob(Worker.of("share-locks", TICK_INTERVAL, () -> {
+        context.addJob(Worker.whileActive("share-locks", TICK_INTERVAL, queues.activity(), () -> {
             sessions.expire(services.nanos());
             queues.tick();
             deadLetters.tick(queues.all());

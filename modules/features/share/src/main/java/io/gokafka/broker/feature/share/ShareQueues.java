@@ -15,6 +15,7 @@ import io.gokafka.broker.limit.Holdings;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.broker.thread.Activity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -49,10 +50,16 @@ final class ShareQueues {
     private final Map<ShareState.Key, CompletableFuture<ShareQueue>> queues = new ConcurrentHashMap<>();
     private final Map<Integer, StateWriter> writers = new ConcurrentHashMap<>();
     private final Semaphore loads = new Semaphore(MAX_LOADS);
+    private final Activity activity = new Activity(System::nanoTime);
 
     ShareQueues(ShareServices services, FairShare fair) {
         this.fair = fair;
         this.services = services;
+    }
+
+    /** Recent while this broker has a queue. */
+    Activity activity() {
+        return activity;
     }
 
     /** The queue, if it is loaded and open. */
@@ -109,6 +116,7 @@ final class ShareQueues {
                 .end(services.settings().configOf(services.image(), key.group()).isolation());
         CompletableFuture<ShareQueue> load = new CompletableFuture<>();
         AtomicBoolean isMine = new AtomicBoolean();
+        activity.note();
         CompletableFuture<ShareQueue> present = queues.compute(key, (_, known) -> {
             isMine.set(known == null || isOver(known));
             queuesByGroup.add(key.group(), known == null ? 1 : 0);
@@ -235,6 +243,9 @@ final class ShareQueues {
 
     /** Ticks all writers and queues, and forgets the closed queues. */
     void tick() {
+        if (!queues.isEmpty()) {
+            activity.note();
+        }
         writers.values().forEach(StateWriter::tick);
         long ranges = 0;
         for (ShareQueue queue : all()) {
