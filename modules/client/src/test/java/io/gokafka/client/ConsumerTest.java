@@ -78,6 +78,20 @@ class ConsumerTest {
     }
 
     @Test
+    void aBacklogDoesNotWaitForTheLongPollsOfEmptyPartitions() {
+        cluster.topic("wide", 24);
+        List<TopicPartition> all = IntStream.range(0, 24)
+                .mapToObj(p -> new TopicPartition("wide", p))
+                .toList();
+        produce(all.getLast(), 0, 200);
+        try (Consumer consumer = client.consumer(
+                earliest().withFetchMaxWait(LONG.multipliedBy(2)).withFetchBytes(1 << 20, 1024))) {
+            consumer.assign(all);
+            assertEquals(values(0, 200), read(consumer, 200));
+        }
+    }
+
+    @Test
     void memoryForReadingAheadIsBoundedAndEverythingIsRead() {
         produce(T0, 0, 2000);
         produce(T1, 2000, 4000);

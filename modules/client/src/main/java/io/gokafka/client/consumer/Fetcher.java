@@ -35,6 +35,12 @@ final class Fetcher {
     /** A broker that takes so much longer than it was asked to wait is given up on; the read can be repeated anywhere. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
+    /**
+     * The wait of a fetch that may lack some of its broker's partitions. They cannot be read until it ends, so a full wait would delay their
+     * records.
+     */
+    private static final Duration PARTIAL_WAIT = Duration.ofMillis(25);
+
     private final ConsumerConfig config;
     private final Cluster cluster;
     private final Duration timeout;
@@ -61,9 +67,11 @@ final class Fetcher {
     /** Asks for what may be asked for now; those of which no broker is known are passed to {@code leaderless}. */
     void fetch(Collection<PartitionState> partitions, Consumer<PartitionState> leaderless) {
         long buffered = 0;
+        boolean isPositioning = false;
         Map<HostPort, List<Event.Wanted>> byBroker = new LinkedHashMap<>();
         for (PartitionState state : partitions) {
             buffered += state.buffered();
+            isPositioning |= state.isBeingPositioned();
             if (state.canFetch()) {
                 place(state).ifPresentOrElse(p -> want(state, p, byBroker), () -> leaderless.accept(state));
             }
@@ -72,7 +80,8 @@ final class Fetcher {
         for (Map.Entry<HostPort, List<Event.Wanted>> entry : byBroker.entrySet()) {
             boolean hasRoom = buffered + reserved + share <= config.fetchMaxBytes() || buffered + reserved == 0;
             if (hasRoom) {
-                start(entry.getKey(), entry.getValue(), share);
+                boolean isPartial = isPositioning || inProgress.getOrDefault(entry.getKey(), 0) > 0;
+                start(entry.getKey(), entry.getValue(), share, maxWait(isPartial));
             }
         }
     }
@@ -110,19 +119,23 @@ final class Fetcher {
         }
     }
 
-    private void start(HostPort broker, List<Event.Wanted> wanted, int share) {
+    private Duration maxWait(boolean isPartial) {
+        return isPartial && PARTIAL_WAIT.compareTo(config.fetchMaxWait()) < 0 ? PARTIAL_WAIT : config.fetchMaxWait();
+    }
+
+    private void start(HostPort broker, List<Event.Wanted> wanted, int share, Duration maxWait) {
         wanted.forEach(w -> w.state().begin());
         reserved += share;
         inProgress.merge(broker, 1, Integer::sum);
         Thread.ofVirtual()
                 .name("gokafka-fetch-" + broker)
-                .start(() -> events.accept(new Event.Fetched(broker, share, ask(broker, wanted, share))));
+                .start(() -> events.accept(new Event.Fetched(broker, share, ask(broker, wanted, share, maxWait))));
     }
 
-    private List<Event.Part> ask(HostPort broker, List<Event.Wanted> wanted, int share) {
+    private List<Event.Part> ask(HostPort broker, List<Event.Wanted> wanted, int share, Duration maxWait) {
         List<Fetch.Partition> partitions =
                 wanted.stream().map(w -> partition(w, share)).toList();
-        Fetch request = new Fetch(partitions, 1, share, config.fetchMaxWait(), isAnyReplica, config.isolation());
+        Fetch request = new Fetch(partitions, 1, share, maxWait, isAnyReplica, config.isolation());
         try (Fetch.Result result = cluster.connections().call(broker, request, timeout)) {
             return parts(wanted, result);
         } catch (RequestException e) {

@@ -73,6 +73,11 @@ final class PartitionState {
         return rule != null && chunks.isEmpty() && isReady();
     }
 
+    /** Whether a lookup of its position is in progress. */
+    boolean isBeingPositioned() {
+        return rule != null && isBusy;
+    }
+
     /** Whether more can be read ahead. */
     boolean canFetch() {
         return rule == null && isReady();

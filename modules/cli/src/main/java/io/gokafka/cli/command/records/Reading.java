@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 final class Reading {
     private static final Duration POLL = Duration.ofMillis(500);
 
+    /** A position can reach the end without a record, and a poll then waits for its full timeout. */
+    private static final Duration POLL_BEFORE_END = Duration.ofMillis(20);
+
     /** A member that died takes up to a session timeout until its partitions are free. */
     private static final Duration ASSIGNMENT_TIMEOUT = Duration.ofSeconds(60);
 
@@ -110,7 +113,7 @@ final class Reading {
 
     private void read() {
         while (!stopped && !sink.isFull() && (plan.follow() || !atEnd())) {
-            List<ConsumerRecord> records = consumer.poll(POLL);
+            List<ConsumerRecord> records = consumer.poll(plan.follow() ? POLL : POLL_BEFORE_END);
             commits.noteStarts(records);
             records.forEach(this::hand);
             if (plan.follow() || records.isEmpty()) {
