@@ -66,7 +66,7 @@ class CorruptTailIT {
         Await.until(
                 "the two brokers report that they cannot elect a leader",
                 Kafka.TIMEOUT,
-                () -> away.logText().contains(intact.id() + " is unreachable; " + damaged.id() + " is "));
+                () -> away.logText().contains(intact.id() + " is unreachable; " + damaged.id() + " is unable to vote"));
         intact.start();
         cluster.nodes().forEach(cluster::awaitInSync);
         assertEquals(List.of("first", "acknowledged-by-two"), values(cluster));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the launcher tells Java, which is another program here. */
 class LauncherOptionsIT {
-    private static final String UNLIMITED = "-Xmx512m -XX:MaxDirectMemorySize=256m";
+    private static final String UNLIMITED = "-Xmx512m -XX:MaxDirectMemorySize=256m -XX:ArchiveRelocationMode=0";
 
     @TempDir
     private Path home;
@@ -60,7 +60,8 @@ class LauncherOptionsIT {
         write("proc/self/cgroup", "0::/pod/container");
         write("sys/fs/cgroup/pod/container/memory.max", Long.toString(4L << 30));
         assertEquals(
-                "-Xmx1280m -XX:MaxDirectMemorySize=256m -Dgokafka.memory.mib=4096", memoryOptions(image, Map.of()));
+                "-Xmx1280m -XX:MaxDirectMemorySize=256m -XX:ArchiveRelocationMode=0 -Dgokafka.memory.mib=4096",
+                memoryOptions(image, Map.of()));
 
         write("sys/fs/cgroup/pod/memory.max", Long.toString(256 << 20));
         assertEquals(
