@@ -27,7 +27,16 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-client</artifactId>
+    </dependency>
     <!-- Found by ServiceLoader: what is compared. -->
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-transport-grpc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-storage-file</artifactId>

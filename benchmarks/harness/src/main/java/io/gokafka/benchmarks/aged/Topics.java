@@ -95,7 +95,7 @@ final class Topics {
                 .mapToObj(i -> MixedRequest.of(bulk.get(i), large, quiet.get(i), small))
                 .toList();
         long bytes = 0;
-        try (RawConnection connection = new RawConnection(table.broker())) {
+        try (RawConnection connection = new RawConnection(table)) {
             for (long each = 0; each < WRITTEN * partitionBytes; each += large.remaining()) {
                 for (MixedRequest request : requests) {
                     ByteBuffer rows = newKeys();
@@ -157,7 +157,7 @@ final class Topics {
 
     /** Whether each partition of a topic accepts a small record now. */
     static boolean accepts(Led topic) {
-        try (RawConnection connection = new RawConnection(topic.broker())) {
+        try (RawConnection connection = new RawConnection(topic)) {
             return PrebuiltProducer.sendOnce(connection, topic, PrebuiltProducer.batch(1, QUIET_RECORD_BYTES))
                     == topic.partitions().size();
         } catch (IOException | IllegalStateException _) {

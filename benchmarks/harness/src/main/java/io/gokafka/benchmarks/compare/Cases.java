@@ -14,6 +14,7 @@ final class Cases {
             cases.add(new CapacityCase(partitions, CapacityCase.Beside.NOTHING));
         }
         cases.add(new CapacityCase(100, CapacityCase.Beside.READERS));
+        cases.add(new CapacityCase(12, CapacityCase.Beside.READERS));
         cases.add(new CapacityCase(100, CapacityCase.Beside.RETENTION));
         for (String acks : List.of("all", "1")) {
             for (int recordBytes : new int[] {100, 1_000}) {

@@ -8,11 +8,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.network.ConnectionMode;
+import org.apache.kafka.common.security.ssl.SslFactory;
 
 /** The partitions of a topic that one broker leads. */
-public record Led(InetSocketAddress broker, String topic, List<Integer> partitions) {
+public record Led(InetSocketAddress broker, String topic, List<Integer> partitions, Optional<SslFactory> tls) {
+    /** For a broker without TLS. */
+    public Led(InetSocketAddress broker, String topic, List<Integer> partitions) {
+        this(broker, topic, partitions, Optional.empty());
+    }
+
     static List<Led> of(Round round, String topic) throws ExecutionException, InterruptedException {
         Map<InetSocketAddress, List<Integer>> byLeader = new HashMap<>();
         for (var partition : Objects.requireNonNull(round.admin()
@@ -25,9 +34,19 @@ public record Led(InetSocketAddress broker, String topic, List<Integer> partitio
                     partition.leader().host(), partition.leader().port());
             byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(partition.partition());
         }
+        Optional<SslFactory> tls = tlsOf(round.peer().client());
         return byLeader.entrySet().stream()
-                .map(led -> new Led(led.getKey(), topic, led.getValue()))
+                .map(led -> new Led(led.getKey(), topic, led.getValue(), tls))
                 .toList();
+    }
+
+    private static Optional<SslFactory> tlsOf(Map<String, Object> client) {
+        if (!"SSL".equals(client.get(AdminClientConfig.SECURITY_PROTOCOL_CONFIG))) {
+            return Optional.empty();
+        }
+        SslFactory factory = new SslFactory(ConnectionMode.CLIENT);
+        factory.configure(new AdminClientConfig(client).values());
+        return Optional.of(factory);
     }
 
     /** Something that a thread does with one broker; returns a number of bytes. */

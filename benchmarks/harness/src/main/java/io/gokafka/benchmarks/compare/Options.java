@@ -78,7 +78,8 @@ final class Options implements Command.Options {
 
     @Parameter(
             names = "--tls",
-            description = "with mutual TLS for clients and between brokers; only the cases that Kafka's tools measure")
+            description =
+                    "with mutual TLS for clients and between brokers; only the capacity cases and those that Kafka's tools measure")
     boolean tls;
 
     @Parameter(names = "--list", description = "prints the titles of the cases, and ends")
@@ -113,7 +114,7 @@ final class Options implements Command.Options {
                 consensus.isEmpty() || against != null,
                 "--consensus needs --against; otherwise name gokafka-builtin in --contenders");
         if (against != null) {
-            require(!tls, "--tls is for the comparison with Kafka");
+
             requireImage("--against", against);
             requireImage("--image", image);
             require(
@@ -156,7 +157,7 @@ final class Options implements Command.Options {
                         || !(c instanceof LifeCase
                                 || c instanceof NewBrokerCase
                                 || c instanceof CommitLatencyCase
-                                || c.usesPrebuiltBatches()))
+                                || (c.usesPrebuiltBatches() && !(c instanceof CapacityCase))))
                 .filter(c -> !only.isEmpty() || !(c instanceof StorageCase))
                 .toList();
     }

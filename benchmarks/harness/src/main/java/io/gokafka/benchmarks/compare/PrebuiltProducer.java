@@ -58,7 +58,7 @@ public final class PrebuiltProducer {
 
     /** Sends one batch to each partition. False when the broker does not answer, or refuses a batch. */
     static boolean allTakeABatch(Led led) {
-        try (RawConnection connection = new RawConnection(led.broker())) {
+        try (RawConnection connection = new RawConnection(led)) {
             return sendOnce(connection, led, batch()) == led.partitions().size();
         } catch (IOException | IllegalStateException _) {
             return false;
@@ -76,7 +76,7 @@ public final class PrebuiltProducer {
             requests.add(
                     ByteBuffer.allocateDirect(request.remaining()).put(request).flip());
         }
-        try (RawConnection connection = new RawConnection(led.broker())) {
+        try (RawConnection connection = new RawConnection(led)) {
             long stored = 0;
             int sent = 0;
             for (int answered = 0; ; answered++) {

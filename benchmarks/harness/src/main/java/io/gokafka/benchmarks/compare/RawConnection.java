@@ -1,22 +1,34 @@
 package io.gokafka.benchmarks.compare;
 
+import io.gokafka.api.tls.TlsChannel;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /** A connection that speaks just enough of Kafka's protocol to cost almost nothing. For one thread. */
 public final class RawConnection implements AutoCloseable {
-    private final SocketChannel channel;
+    private final ByteChannel channel;
     private ByteBuffer answer = ByteBuffer.allocateDirect(64 << 10);
 
-    public RawConnection(InetSocketAddress broker) throws IOException {
-        channel = SocketChannel.open(broker);
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    public RawConnection(Led led) throws IOException {
+        SocketChannel socket = SocketChannel.open(led.broker()).setOption(StandardSocketOptions.TCP_NODELAY, true);
+        if (led.tls().isPresent()) {
+            TlsChannel tls = new TlsChannel(
+                    socket,
+                    led.tls()
+                            .get()
+                            .createSslEngine(
+                                    led.broker().getHostString(), led.broker().getPort()));
+            tls.handshake();
+            channel = tls;
+        } else {
+            channel = socket;
+        }
     }
 
     /** A whole request, with its size and a header of version 1 without a client id. */

@@ -31,7 +31,7 @@ public final class RawConsumer {
     }
 
     private long run(BooleanSupplier producersHaveEnded) throws IOException {
-        try (RawConnection connection = new RawConnection(led.broker())) {
+        try (RawConnection connection = new RawConnection(led)) {
             long bytes = 0;
             while (true) {
                 boolean isLast = producersHaveEnded.getAsBoolean();

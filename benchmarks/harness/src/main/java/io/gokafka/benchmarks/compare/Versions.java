@@ -2,6 +2,7 @@ package io.gokafka.benchmarks.compare;
 
 import io.gokafka.benchmarks.peer.Directories;
 import io.gokafka.benchmarks.peer.Peer;
+import io.gokafka.benchmarks.peer.TlsFolder;
 import io.gokafka.benchmarks.report.Pairs;
 import io.gokafka.benchmarks.report.Results;
 import java.io.IOException;
@@ -37,11 +38,14 @@ final class Versions {
 
     /** Whether all was measured; what could not be was told. */
     boolean run() throws IOException, InterruptedException {
-        Tools shared = new Tools(tools, Optional.empty());
+
         for (int round = 1; round <= options.rounds(); round++) {
             Path directory = Files.createTempDirectory(options.directory, "gokafka-compare");
-            try (Round before = start(EARLIER, options.against().orElseThrow(), directory, shared);
-                    Round now = start(PRESENT, options.image, directory, shared)) {
+            Optional<TlsFolder> tls = options.tls
+                    ? Optional.of(TlsFolder.make(options.image, directory.resolve("tls")))
+                    : Optional.empty();
+            try (Round before = start(EARLIER, options.against().orElseThrow(), directory, tls);
+                    Round now = start(PRESENT, options.image, directory, tls)) {
                 for (Case next : options.cases()) {
                     turns.measure(next, List.of(before, now), options.pairs);
                 }
@@ -52,7 +56,7 @@ final class Versions {
         return turns.flaws().isEmpty();
     }
 
-    private Round start(String title, Path image, Path directory, Tools shared)
+    private Round start(String title, Path image, Path directory, Optional<TlsFolder> tls)
             throws IOException, InterruptedException {
         Map<String, String> settings = new HashMap<>();
         if (!options.storage.isEmpty()) {
@@ -63,9 +67,9 @@ final class Versions {
         }
         return new Round(
                 title,
-                Peer.gokafka(image, directory.resolve(title), BROKERS, settings, Optional.empty()),
+                Peer.gokafka(image, directory.resolve(title), BROKERS, settings, tls),
                 () -> Peer.singleGokafka(image, Files.createTempDirectory(directory, "single"), settings),
-                shared,
+                new Tools(tools, tls),
                 options.scale);
     }
 
