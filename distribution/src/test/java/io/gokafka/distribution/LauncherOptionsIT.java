@@ -51,7 +51,7 @@ class LauncherOptionsIT {
         write("sys/fs/cgroup/memory/a/memory.limit_in_bytes", "9223372036854771712");
         write("sys/fs/cgroup/memory.max", Long.toString(64L << 30)); // more than the machine has
         assertEquals(UNLIMITED, memoryOptions(image, Map.of()));
-        assertEquals("-Xmx2g -XX:MaxDirectMemorySize=256m", memoryOptions(image, Map.of("GOKAFKA_HEAP", "2g")));
+        assertEquals(UNLIMITED.replace("512m", "2g"), memoryOptions(image, Map.of("GOKAFKA_HEAP", "2g")));
     }
 
     @Test

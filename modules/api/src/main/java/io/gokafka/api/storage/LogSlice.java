@@ -52,6 +52,13 @@ public interface LogSlice extends AutoCloseable {
      */
     ByteBuffer toBuffer();
 
+    /**
+     * Sets a check for bytes that come from the disk although earlier reads of this slice got them from the engine's memory. An engine that
+     * can evict such bytes runs the check on the reading thread, before it hands out any of them. The check may read this slice, and its
+     * exceptions reach the caller. By default it never runs, which suits a slice that reads only from a file or only from memory.
+     */
+    default void onEviction(Runnable check) {}
+
     /** Releases the slice's resources; further calls do nothing. */
     @Override
     void close();

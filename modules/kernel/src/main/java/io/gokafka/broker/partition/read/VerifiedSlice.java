@@ -15,8 +15,9 @@ import java.util.function.Function;
 
 /**
  * Stored batches on their way to a client. They are verified just before their first byte is used, so a response's later partitions are
- * verified while the client receives the earlier ones. Verifying brings them into the page cache, from which they are sent without a copy.
- * If the client is slow, they may be evicted and come from the disk again, so they are verified again. Corruption stops the replica.
+ * verified while the client receives the earlier ones. Verifying brings them into the page cache, from which they are sent without a copy,
+ * unless the storage has them in its own memory. If the client is slow, they may be evicted from either and come from the disk, so they are
+ * verified again. Corruption stops the replica.
  *
  * <p>Threading: for one thread at a time.
  */
@@ -51,6 +52,7 @@ final class VerifiedSlice implements LogSlice {
         this.onDamage = onDamage;
         this.from = from;
         this.compactedAwayBelow = compactedAwayBelow;
+        read.slice().onEviction(this::verify);
     }
 
     long from() {

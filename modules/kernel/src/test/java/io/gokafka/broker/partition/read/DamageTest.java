@@ -11,6 +11,8 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.LogSlice;
+import io.gokafka.api.storage.PartitionLog;
+import io.gokafka.api.storage.PlacedSlice;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.broker.fake.DamagedFiles;
 import io.gokafka.broker.partition.write.PartitionWorld;
@@ -22,9 +24,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -159,6 +165,51 @@ final class DamageTest {
         DamagedFiles.flipABit(folder, "the newest");
 
         assertEquals(ErrorCode.NO_LEADER, refusal(20));
+    }
+
+    @Test
+    void whatTheStorageEvictsFromItsMemoryIsVerifiedAgain() throws Exception {
+        PartitionLog log = world.partition().replica().log();
+        EvictingSlice stored = new EvictingSlice(log.read(0, 20, 100_000), new AtomicReference<>(() -> {}));
+        PlacedSlice read = new PlacedSlice(log.entryAtOffset(0).orElseThrow(), stored);
+        try (LogSlice slice = new VerifiedSlice(
+                log,
+                read,
+                InstantSource.fixed(Instant.EPOCH),
+                _ -> new RequestException(ErrorCode.NO_LEADER, "corrupt"),
+                0,
+                0)) {
+            slice.read(0, ByteBuffer.allocate(10));
+            DamagedFiles.flipABit(folder, "value 7");
+            assertThrows(CorruptLogException.class, stored.check().get()::run);
+        }
+    }
+
+    private record EvictingSlice(LogSlice slice, AtomicReference<Runnable> check) implements LogSlice {
+        @Override
+        public int size() {
+            return slice.size();
+        }
+
+        @Override
+        public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+            return slice.transferTo(position, count, target);
+        }
+
+        @Override
+        public ByteBuffer toBuffer() {
+            return slice.toBuffer();
+        }
+
+        @Override
+        public void onEviction(Runnable next) {
+            check.set(next);
+        }
+
+        @Override
+        public void close() {
+            slice.close();
+        }
     }
 
     @Test

@@ -68,7 +68,7 @@ final class BufferedSink implements FrameSink {
     }
 
     @Override
-    public boolean isReadable(long upTo) {
+    public boolean isWritten(long upTo) {
         return written >= upTo;
     }
 }

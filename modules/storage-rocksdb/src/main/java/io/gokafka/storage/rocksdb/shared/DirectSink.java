@@ -111,9 +111,8 @@ final class DirectSink implements FrameSink {
         return blocks;
     }
 
-    /** Bytes that are not in the file yet are in the cache. */
     @Override
-    public boolean isReadable(long upTo) {
-        return true;
+    public boolean isWritten(long upTo) {
+        return written >= upTo;
     }
 }

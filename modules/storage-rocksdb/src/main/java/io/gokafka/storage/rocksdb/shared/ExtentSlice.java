@@ -13,6 +13,8 @@ import java.nio.channels.WritableByteChannel;
  * Batches in the shared log; their files are pinned until the slice is closed. Large extents in files are sent with zero-copy transfers.
  * Small ones are copied into a buffer, because a system call and a packet for each would cost more than the copy. So are those in the
  * {@link TailBuffer}, which a slow client must not hold up.
+ *
+ * <p>A slice reads either from that buffer or from the files, and changes over at most once, when the buffer lacks one of its bytes.
  */
 final class ExtentSlice implements LogSlice {
     private static final int MIN_TRANSFER_BYTES = 8 << 10;
@@ -25,6 +27,8 @@ final class ExtentSlice implements LogSlice {
     private final LogTail tail;
     private final Extents extents;
     private final int[] pinned;
+    private boolean isInTail;
+    private Runnable onEviction = () -> {};
     private boolean closed;
 
     /** @throws MissingEntryException when a file is gone */
@@ -32,6 +36,7 @@ final class ExtentSlice implements LogSlice {
         this.files = files;
         this.tail = tail;
         this.extents = extents;
+        this.isInTail = tail.prepare(extents);
         this.pinned = extents.files();
         files.pin(pinned);
     }
@@ -77,7 +82,7 @@ final class ExtentSlice implements LogSlice {
     }
 
     private boolean isLargeAndInFile(int extent) {
-        return isLarge(extent) && !tail.holds(Place.of(extents.file(extent), extents.endPosition(extent) - 1));
+        return !isInTail && isLarge(extent);
     }
 
     private boolean isLarge(int extent) {
@@ -140,10 +145,20 @@ final class ExtentSlice implements LogSlice {
     }
 
     private void read(int file, long position, ByteBuffer into) {
-        int missing = tail.read(Place.of(file, position), into);
-        if (missing > 0) {
-            files.read(file, position, into.slice(0, missing));
+        if (isInTail) {
+            if (tail.read(Place.of(file, position), into)) {
+                return;
+            }
+            tail.writeOut(extents.lastPlace());
+            isInTail = false;
+            onEviction.run();
         }
+        files.read(file, position, into);
+    }
+
+    @Override
+    public void onEviction(Runnable check) {
+        onEviction = check;
     }
 
     private void checkOpen() {

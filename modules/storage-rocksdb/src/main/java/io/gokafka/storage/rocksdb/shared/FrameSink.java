@@ -25,6 +25,6 @@ sealed interface FrameSink permits BufferedSink, DirectSink {
      */
     Disk.Operation<?> endRound(long bytes) throws IOException;
 
-    /** Whether a reader finds the bytes before a place without a flush. Needs no lock. */
-    boolean isReadable(long upTo);
+    /** Whether the bytes before a place have been handed to the operating system. Needs no lock. */
+    boolean isWritten(long upTo);
 }

@@ -7,13 +7,15 @@ interface LogTail {
     /** For a storage that is not being written. */
     LogTail NONE = new LogTail() {};
 
-    /** Must be called before the extents are read. */
-    default void prepare(Extents extents) {}
+    /** Prepares a read. Returns whether the extents start in the {@link TailBuffer}; if not, they are all in their files. */
+    default boolean prepare(Extents extents) {
+        return false;
+    }
 
     /** Hands the bytes before a place to the operating system, for a reader that must see the file itself. */
     default void writeOut(long upTo) {}
 
-    /** Whether the byte at a place is in the {@link TailBuffer}. The later bytes of that file must then be read with {@link #read}. */
+    /** Whether the byte at a place is in the {@link TailBuffer}. */
     default boolean holds(long place) {
         return false;
     }
@@ -24,7 +26,7 @@ interface LogTail {
     }
 
     /** See {@link TailBuffer#read}. */
-    default int read(long place, ByteBuffer into) {
-        return into.remaining();
+    default boolean read(long place, ByteBuffer into) {
+        return false;
     }
 }

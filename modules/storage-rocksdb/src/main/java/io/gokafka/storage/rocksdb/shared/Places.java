@@ -11,7 +11,7 @@ record Places(RecentChunks recent, OffsetIndex index, SharedFiles files, LogTail
         if (extents.count() == 0) {
             return LogSlice.EMPTY;
         }
-        tail.prepare(extents);
+
         return new ExtentSlice(files, tail, extents);
     }
 }

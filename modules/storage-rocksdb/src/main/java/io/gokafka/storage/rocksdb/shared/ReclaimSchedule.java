@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
+import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.support.DiscardedBytes;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs the {@link Reclaimer} on a platform thread whenever bytes may have died. The longer a scan takes, the longer the pause between
- * passes.
+ * passes. A second thread lets the shared log follow the load, because a pass can take minutes.
  */
 final class ReclaimSchedule implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ReclaimSchedule.class.getName());
@@ -30,8 +31,9 @@ final class ReclaimSchedule implements AutoCloseable {
     private final Supplier<Progress> progress;
     private final Health health;
     private final Engine.Options options;
-    private final Thread thread =
-            Thread.ofPlatform().daemon().name("storage-reclaim").unstarted(this::run);
+    private final List<Thread> threads = List.of(
+            Thread.ofPlatform().daemon().name("storage-reclaim").unstarted(this::run),
+            Thread.ofPlatform().daemon().name("storage-load").unstarted(this::followLoad));
 
     ReclaimSchedule(
             Reclaimer reclaimer,
@@ -48,7 +50,18 @@ final class ReclaimSchedule implements AutoCloseable {
     }
 
     void start() {
-        thread.start();
+        threads.forEach(Thread::start);
+    }
+
+    private void followLoad() {
+        try {
+            while (health.isWorking()) {
+                Thread.sleep(PAUSE);
+                reclaimer.followLoad();
+            }
+        } catch (InterruptedException | StorageException _) {
+            // The storage was closed, or has failed and reported why.
+        }
     }
 
     private void run() {
@@ -84,7 +97,6 @@ final class ReclaimSchedule implements AutoCloseable {
     /** A failure here leaves all files as they were, so it fails no log. */
     private boolean tryToFree(boolean isDue) throws InterruptedException {
         try {
-            reclaimer.followLoad();
             places.files().deleteRetired();
             reclaimer.rollInPause();
             if (isDue) {
@@ -117,13 +129,15 @@ final class ReclaimSchedule implements AutoCloseable {
     /** Abandons a running rewrite. */
     @Override
     public void close() {
-        thread.interrupt();
+        threads.forEach(Thread::interrupt);
         boolean interrupted = Thread.interrupted();
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException _) {
-                interrupted = true;
+        for (Thread thread : threads) {
+            while (thread.isAlive()) {
+                try {
+                    thread.join();
+                } catch (InterruptedException _) {
+                    interrupted = true;
+                }
             }
         }
         if (interrupted) {

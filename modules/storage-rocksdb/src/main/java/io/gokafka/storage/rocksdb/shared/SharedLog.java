@@ -168,20 +168,22 @@ final class SharedLog implements LogTail, AutoCloseable {
     }
 
     @Override
-    public void prepare(Extents extents) {
+    public boolean prepare(Extents extents) {
         int file = extents.file(0);
         long behind = (Place.file(end) - file) * options.fileBytes() + Place.position(end) - extents.position(0);
         if (!LogFolder.isMoved(file) && behind > direct.cacheBytes()) {
             direct.policy().noteLaggingRead(extents.size());
         }
-        if (!sink.isReadable(extents.lastPlace())) {
-            writeOut(extents.lastPlace());
+        if (holds(Place.of(file, extents.position(0)))) {
+            return true;
         }
+        writeOut(extents.lastPlace());
+        return false;
     }
 
     @Override
     public void writeOut(long upTo) {
-        if (synced < upTo) {
+        if (!sink.isWritten(upTo)) {
             var _ = change(() -> {
                 sink.flush();
                 return end;
@@ -200,9 +202,8 @@ final class SharedLog implements LogTail, AutoCloseable {
     }
 
     @Override
-    public int read(long place, ByteBuffer into) {
-        Optional<TailBuffer> cache = direct.cache();
-        return cache.isPresent() ? cache.get().read(place, into) : into.remaining();
+    public boolean read(long place, ByteBuffer into) {
+        return direct.cache().filter(cache -> cache.read(place, into)).isPresent();
     }
 
     /** Makes the frames before {@code upTo} durable. Callers that arrive during an fsync share the next one (group commit). */

@@ -86,23 +86,24 @@ final class TailBuffer {
     }
 
     /**
-     * Copies the cached part of a range that has been appended. The buffer's position stays.
+     * Copies a range that has been appended. The buffer's position stays.
      *
-     * @return how many bytes at the beginning of the range must be read from the file instead
+     * @return whether the whole range was cached; if not, the buffer's contents are undefined
      */
-    int read(long place, ByteBuffer into) {
+    boolean read(long place, ByteBuffer into) {
         Long start = starts.get(Place.file(place));
         if (start == null) {
-            return into.remaining();
+            return false;
         }
         long from = start + Place.position(place);
-        int skipped = Math.clamp(oldest - from, 0, into.remaining());
-        int count = into.remaining() - skipped;
-        int first = Math.min(count, capacity() - index(from + skipped));
-        into.put(into.position() + skipped, ring, index(from + skipped), first)
-                .put(into.position() + skipped + first, ring, 0, count - first);
+        int first = Math.min(into.remaining(), capacity() - index(from));
+        if (from < oldest) {
+            return false;
+        }
+        into.put(into.position(), ring, index(from), first)
+                .put(into.position() + first, ring, 0, into.remaining() - first);
         VarHandle.loadLoadFence();
-        return Math.clamp(oldest - from, 0, into.remaining());
+        return from >= oldest;
     }
 
     private int index(long cursor) {

@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb.shared;
 
+import io.gokafka.api.storage.support.PortableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,6 +23,9 @@ final class Trash {
 
     /** With less room than this many files need, freeing space is more urgent than latency. */
     private static final int FILES_OF_ROOM = 16;
+
+    /** So it is with less than this share of the disk, which is more than the broker's {@code disk-reserve} can be. */
+    private static final int DISK_PER_FREE_BYTE = 10;
 
     /**
      * A file is cut only at multiples of this. Linux zeroes the rest of a page or folio that is cut in the middle, and a socket may still
@@ -56,12 +60,17 @@ final class Trash {
     void empty() throws IOException {
         for (Path file = files.peek(); file != null; file = files.peek()) {
             long size = Disk.sizeOf(file);
-            if (size > 0 && folder.freeBytes() >= FILES_OF_ROOM * size && isOnlyLink(file)) {
+            if (size > 0 && hasRoom(size) && isOnlyLink(file)) {
                 shrink(file, size);
             }
             Files.deleteIfExists(file);
             files.remove();
         }
+    }
+
+    private boolean hasRoom(long fileBytes) throws IOException {
+        return folder.freeBytes()
+                >= Math.max(FILES_OF_ROOM * fileBytes, PortableFiles.totalSpace(folder.path()) / DISK_PER_FREE_BYTE);
     }
 
     /** Truncating would also destroy a copy that an operator has made with hard links. */

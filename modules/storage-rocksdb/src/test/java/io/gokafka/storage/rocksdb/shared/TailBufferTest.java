@@ -25,22 +25,25 @@ class TailBufferTest {
         return bytes;
     }
 
-    /** Reads a range, checks the part that the cache claims to have, and returns the size of the other part. */
-    private static int missing(TailBuffer cache, long place, int count) {
+    /** Returns whether the cache has a range, and checks its bytes if so. */
+    private static boolean has(TailBuffer cache, long place, int count) {
         ByteBuffer read = ByteBuffer.allocate(count);
-        int missing = cache.read(place, read);
-        assertEquals(bytesAt(place + missing, count - missing), read.position(missing));
-        return missing;
+        boolean isCached = cache.read(place, read);
+        if (isCached) {
+            assertEquals(bytesAt(place, count), read);
+        }
+        return isCached;
     }
 
     @Test
-    void theEvictedBeginningOfARangeIsLeftToTheFile() throws IOException {
+    void aRangeWhoseBeginningWasEvictedIsLeftToTheFile() throws IOException {
         TailBuffer cache = new TailBuffer(CAPACITY);
         cache.begin(1);
         cache.put(bytesAt(Place.of(1, 0), CAPACITY));
-        assertEquals(0, missing(cache, Place.of(1, 0), CAPACITY));
+        assertTrue(has(cache, Place.of(1, 0), CAPACITY));
         cache.put(bytesAt(Place.of(1, CAPACITY), 100));
-        assertEquals(100, missing(cache, Place.of(1, 0), CAPACITY + 100));
+        assertFalse(has(cache, Place.of(1, 0), CAPACITY + 100));
+        assertTrue(has(cache, Place.of(1, 100), CAPACITY));
         assertFalse(cache.holds(Place.of(1, 99)));
         assertTrue(cache.holds(Place.of(1, 100)));
     }
@@ -52,10 +55,10 @@ class TailBufferTest {
             cache.begin(file);
             cache.put(bytesAt(Place.startOf(file), 1000));
         }
-        assertEquals(1000, missing(cache, Place.startOf(2), 1000));
-        assertEquals(0, missing(cache, Place.startOf(3), 1000));
+        assertFalse(has(cache, Place.startOf(2), 1000));
+        assertTrue(has(cache, Place.startOf(3), 1000));
         cache.clear();
-        assertEquals(1000, missing(cache, Place.startOf(6), 1000));
+        assertFalse(has(cache, Place.startOf(6), 1000));
     }
 
     @Test
@@ -71,7 +74,7 @@ class TailBufferTest {
             }
         });
         do {
-            assertTrue(missing(cache, end.get() - CAPACITY, CAPACITY) <= CAPACITY);
+            var _ = has(cache, end.get() - CAPACITY, CAPACITY);
         } while (!writer.isDone());
         writer.get();
     }

@@ -2,7 +2,9 @@ package io.gokafka.storage.rocksdb.shared;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gokafka.api.storage.support.PortableFiles;
 import io.gokafka.faultydisk.Faults;
 import io.gokafka.faultydisk.FaultyDisk;
 import java.io.IOException;
@@ -51,6 +53,9 @@ class TrashTest {
         try (FaultyDisk disk = FaultyDisk.open(directory, FaultyDisk.Options.NONE.withFaults(Faults::whenSyncFails))) {
             var _ = large("0000000001.log");
             LogFolder folder = new LogFolder(disk.root());
+            assumeTrue(
+                    folder.freeBytes() > PortableFiles.totalSpace(directory) / 9,
+                    "a nearly full disk is freed at once");
             Trash trash = new Trash(folder);
             trash.add(folder.file(1));
             assertThrows(IOException.class, trash::empty);

@@ -36,6 +36,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** A storage with small files and without threads, and logs whose records say which log and offset they belong to. For one thread. */
 final class World implements AutoCloseable {
@@ -48,17 +49,23 @@ final class World implements AutoCloseable {
     private final List<StorageException> failures = new CopyOnWriteArrayList<>();
     private final BlockingQueue<List<PageCache.Range>> advised = new LinkedBlockingQueue<>();
     private final Path directory;
+    private final Supplier<DirectWrites> direct;
     private SharedStorage storage;
     private boolean isKilled;
 
     World(Path directory, String fileSize) {
+        this(directory, fileSize, SteppedProvider.NEVER_DIRECT);
+    }
+
+    World(Path directory, String fileSize, Supplier<DirectWrites> direct) {
+        this.direct = direct;
         this.directory = directory;
         this.settings = SteppedProvider.settings(fileSize);
         this.storage = start();
     }
 
     private SharedStorage start() {
-        SharedStorage started = SteppedProvider.openStepped(context(), (_, ranges) -> advised.add(ranges));
+        SharedStorage started = SteppedProvider.openStepped(context(), (_, ranges) -> advised.add(ranges), direct);
         started.onFailure(failures::add);
         return started;
     }
