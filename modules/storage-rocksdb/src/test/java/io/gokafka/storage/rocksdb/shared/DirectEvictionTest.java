@@ -20,13 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class DirectEvictionTest {
     @Test
-    void bytesThatWereVerifiedInTheCacheAreCheckedAgainWhenTheyComeFromTheDisk(@TempDir Path other) throws IOException {
+    void bytesThatWereVerifiedInTheCacheAreCheckedAgainWhenTheyComeFromTheDisk(@TempDir Path directory) throws IOException {
         DirectWrites always = new DirectWrites(4 * TailBuffer.BLOCK, () -> true);
         always.prepare();
-        try (World world = new World(other, "24KiB", () -> always)) {
+        try (World world = new World(directory, "24KiB", () -> always)) {
             world.fill(100, "busy");
             assumeTrue(always.forNextFile().isPresent(), "the temporary directory has no direct I/O");
             world.fill(1, "a");
+            world.fill(12, "busy"); // the last block would be written again
             world.overwrite(world.placeOf("a", 0), 1);
             PartitionLog log = world.log("a");
             try (LogSlice slice = log.read(0, 1, 1 << 20)) {
