@@ -47,27 +47,26 @@
   <!-- Every version of the build stands here; docs/development/dependencies.md gives the reason for each. -->
   <properties>
     <jdk.release>25</jdk.release>
-    <maven.required>3.9.16</maven.required>
+    <maven.required>3.10.0</maven.required>
 
     <!-- Shipped. -->
-    <jgroups.version>5.5.7.Final</jgroups.version>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
+    <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
     <grpc.version>1.86.0</grpc.version>
-    <!-- Not newer than the runtime, and the newest one that has a Linux binary on Central. -->
-    <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
     <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>4.37.1</protobuf.version>
     <kafka.version>4.4.0</kafka.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <zstd.version>1.6.0-2</zstd.version>
-    <lz4.version>1.16.0</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <re2j.version>1.9</re2j.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>10.11.2</nimbus.version>
+    <!-- A parent POM of 12.1.17 does not resolve. -->
     <jetty.version>12.1.16</jetty.version>
     <gson.version>2.15.0</gson.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <avro.version>1.12.2</avro.version>
     <jackson.version>2.23.1</jackson.version>
     <!-- The newest one for Jackson 2, which Avro needs. -->
@@ -75,7 +74,7 @@
     <!-- The version that grpc ${grpc.version} brings. -->
     <google-protos.version>2.64.1</google-protos.version>
     <!-- modules/console/preact.sh sets this version, and brings the files. -->
-    <preact.version>10.27.3</preact.version>
+    <preact.version>11.3.0</preact.version>
     <htm.version>3.1.1</htm.version>
     <jcommander.version>3.0</jcommander.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -84,13 +83,12 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <jmh.version>1.37</jmh.version>
-    <error-prone.version>2.52.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <!-- Clients under test: an old one, and the tools, whose newest release on Central is this. -->
-    <mockito.version>5.24.0</mockito.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <mockito.version>5.25.0</mockito.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- The old client under test. -->
     <kafka-old.version>2.8.2</kafka-old.version>
-    <kafka-tools.version>4.3.1</kafka-tools.version>
     <!-- The version that kafka-streams ${kafka.version} is compiled against. -->
     <streams-rocksdb.version>10.1.3</streams-rocksdb.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -100,19 +98,19 @@
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
-    <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
     <install-plugin.version>3.2.0</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <moditect-plugin.version>1.3.0.Final</moditect-plugin.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
-    <protobuf-plugin.version>5.1.11</protobuf-plugin.version>
+    <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
-    <source-plugin.version>3.4.0</source-plugin.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
-    <surefire.version>3.6.1</surefire.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
+    <surefire.version>3.7.0</surefire.version>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>

@@ -20,9 +20,6 @@ updates:
     directories: ["/modules/console", "/examples/node"]
     schedule:
       interval: weekly
-    ignore:
-      - dependency-name: preact
-        update-types: [version-update:semver-major, version-update:semver-minor]
   - package-ecosystem: docker
     directory: /
     schedule:

@@ -55,6 +55,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       # For the schema registry's Python client, MkDocs, Helm and actionlint.
       - uses: mamba-org/setup-micromamba@v2
       # As root, because the attacks need network namespaces.
@@ -93,6 +96,9 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - name: Put OpenSSL 3 before LibreSSL
         if: runner.os == 'macOS'
         run: brew install openssl@3 && echo "$(brew --prefix openssl@3)/bin" >>"$GITHUB_PATH"

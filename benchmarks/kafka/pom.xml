@@ -34,12 +34,9 @@
   </dependencies>
 
   <profiles>
-    <!-- MirrorMaker 2, which links are compared with. Its newest release on Central has the version of the tools. -->
+    <!-- MirrorMaker 2, which links are compared with. -->
     <profile>
       <id>mirror-maker</id>
-      <properties>
-        <kafka.version>${kafka-tools.version}</kafka.version>
-      </properties>
       <dependencies>
         <dependency>
           <groupId>org.apache.kafka</groupId>

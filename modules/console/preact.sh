@@ -12,7 +12,10 @@ trap 'rm -rf "$work"' EXIT
 
 (cd "$work" && tar -xzf "$(npm pack --silent --prefer-offline "preact@$version")")
 mkdir "$work/preact"
-cp "$work"/package/{LICENSE,dist/preact.umd.js,hooks/dist/hooks.umd.js} "$work/preact/"
+cp "$work/package/LICENSE" "$work/preact/"
+cp "$work/package/dist/preact.mjs" "$work/preact/preact.js"
+# A browser resolves a package name only through an inline import map, which the console's content security policy forbids.
+sed 's|from"preact"|from"./preact.js"|' "$work/package/hooks/dist/hooks.mjs" >"$work/preact/hooks.js"
 
 if [ $# = 0 ]; then
   rm -rf $sources

@@ -24,13 +24,13 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>${kafka-tools.version}</version>
+      <version>${kafka.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
-      <version>${kafka-tools.version}</version>
+      <version>${kafka.version}</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>
@@ -38,13 +38,6 @@
           <artifactId>connect-runtime</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <!-- The version of the tools, not the one that the root pom manages. -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <version>${kafka-tools.version}</version>
-      <scope>runtime</scope>
     </dependency>
   </dependencies>
 

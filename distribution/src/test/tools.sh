@@ -16,7 +16,8 @@ command -v kcat >/dev/null || install kcat || echo "NOT INSTALLED: kcat. Tests o
 /usr/bin/python3 -c 'import confluent_kafka' 2>/dev/null || install python3-confluent-kafka ||
   echo "NOT INSTALLED: python3-confluent-kafka. The fault harness goes without its producers on librdkafka." >&2
 command -v openssl >/dev/null || install openssl || echo "NOT INSTALLED: openssl. Tests of certificates need it." >&2
-command -v npm >/dev/null || install nodejs npm || echo "NOT INSTALLED: node, npm. Tests of KafkaJS need them." >&2
+node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null ||
+  echo "NOT INSTALLED: Node.js 26 or newer, from https://nodejs.org. Tests of KafkaJS and the console need it." >&2
 command -v ip >/dev/null && command -v nft >/dev/null || install iproute2 nftables ||
   echo "NOT INSTALLED: iproute2, nftables. The fault harness goes without network namespaces." >&2
 command -v cc >/dev/null || install gcc libc6-dev ||
@@ -31,7 +32,7 @@ if [ ! -x "$here/target/prometheus/usr/bin/promtool" ]; then
 fi
 if [ ! -d "$here/target/node_modules/axe-core" ]; then
   mkdir -p "$here/target"
-  npm install --silent --no-audit --no-fund --no-save --prefix "$here/target" kafkajs@2.2.4 playwright-core@1.66.1 axe-core@4.14.1 ||
+  npm install --silent --no-audit --no-fund --no-save --prefix "$here/target" kafkajs@2.2.4 playwright-core@1.66.1 axe-core@4.14.2 ||
     echo "NOT INSTALLED: KafkaJS, playwright-core, axe-core. Their tests need them." >&2
 fi
 
@@ -42,7 +43,7 @@ clients=$here/target/registry-clients
 if [ ! -d "$clients/node_modules/@kafkajs/confluent-schema-registry" ]; then
   mkdir -p "$clients"
   npm install --silent --no-audit --no-fund --no-save --prefix "$clients" \
-    @confluentinc/schemaregistry@1.10.1 @kafkajs/confluent-schema-registry@3.9.0 kafkajs@2.2.4 ||
+    @confluentinc/schemaregistry@1.10.1 @kafkajs/confluent-schema-registry@4.1.0 kafkajs@2.2.4 ||
     echo "NOT INSTALLED: the registry's clients for JavaScript. Their tests need them." >&2
 fi
 if [ ! -x "$clients/python/bin/python" ]; then
