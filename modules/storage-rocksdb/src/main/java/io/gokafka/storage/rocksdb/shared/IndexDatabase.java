@@ -21,8 +21,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -206,11 +208,14 @@ final class IndexDatabase implements AutoCloseable {
         });
     }
 
+    /** Without the bound, a seek would skip over the keys of all later deleted logs, and appends wait for this. */
     private boolean lacksLog(long log) {
-        return walk(cursor -> {
+        try (Slice end = new Slice(new IndexKeys.SegmentKey(log + 1, 0).start());
+                ReadOptions bounded = new ReadOptions().setIterateUpperBound(end);
+                Cursor cursor = new Cursor(rocks.newIterator(bounded), () -> {})) {
             cursor.seek(new IndexKeys.SegmentKey(log, 0).start());
-            return !cursor.isThere() || IndexKeys.SegmentKey.of(cursor.key()).log() != log;
-        });
+            return !cursor.isThere();
+        }
     }
 
     /** Whether {@link #isPurgeDue} is worth asking. Never waits, and never throws. */

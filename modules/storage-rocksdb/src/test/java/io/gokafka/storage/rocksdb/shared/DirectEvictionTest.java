@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class DirectEvictionTest {
     @Test
-    void bytesThatWereVerifiedInTheCacheAreCheckedAgainWhenTheyComeFromTheDisk(@TempDir Path directory) throws IOException {
+    void bytesThatWereVerifiedInTheCacheAreCheckedAgainWhenTheyComeFromTheDisk(@TempDir Path directory)
+            throws IOException {
         DirectWrites always = new DirectWrites(4 * TailBuffer.BLOCK, () -> true);
         always.prepare();
         try (World world = new World(directory, "24KiB", () -> always)) {

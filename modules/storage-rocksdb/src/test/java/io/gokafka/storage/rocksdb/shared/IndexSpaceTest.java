@@ -1,16 +1,21 @@
 package io.gokafka.storage.rocksdb.shared;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.LogId;
+import io.gokafka.api.config.Settings;
+import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.PartitionLog;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
+import io.gokafka.tck.storage.Batches;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +64,26 @@ final class IndexSpaceTest {
             world.reclaim();
             assertTrue(tableBytes(world) < before * 0.9, tableBytes(world) + " of " + before);
             assertEquals(0, world.log("b").entryAtIndex(1).orElseThrow().baseOffset());
+        }
+    }
+
+    /** Appends wait for this deletion. It takes a fraction of a second, or a minute if its time is quadratic. */
+    @Test
+    void theUnflushedKeysOfThousandsOfLogsAreDeletedQuickly() throws IOException {
+        RecordBatch batch = RecordBatch.at(Batches.at(1000, 1, "value"));
+        try (IndexDatabase database = IndexDatabase.open(directory, RocksSettings.of(Settings.defaults()), true)) {
+            for (int file = 1; file <= 6; file++) {
+                List<Chunk> chunks = new ArrayList<>();
+                for (int log = 1; log <= 6_000; log++) {
+                    chunks.add(new Chunk(log, 1, file, new Chunk.Mark(file, file, -1)).with(batch, 0));
+                }
+                database.change(List.of(new IndexedFile(file, 0, chunks)), List.of());
+            }
+            List<IndexKeys.SegmentKey> segments = database.segments();
+            assertEquals(6_000, segments.size());
+
+            assertTimeout(Duration.ofSeconds(10), () -> database.deleteSegments(segments));
+            assertEquals(List.of(), database.segments());
         }
     }
 
