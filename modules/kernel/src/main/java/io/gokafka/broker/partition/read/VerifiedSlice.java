@@ -65,6 +65,7 @@ final class VerifiedSlice implements LogSlice {
 
     /** @throws CorruptLogException if the batches are not what was written */
     private void verify() {
+        isVerified = false;
         new EntryVerifier(log, read.first()).verify(read.slice());
         verifiedAt = clock.millis();
         isVerified = true;

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Detects two kinds of corruption that RocksDB 11.8.1 does not report when it opens a database.
+ * Detects two kinds of corruption that RocksDB 11 does not report when it opens a database.
  *
  * <ul>
  *   <li>A flipped bit or a torn write can give a record a type of recycled files, which we never write. RocksDB then reads that record again

@@ -14,7 +14,9 @@ import java.nio.channels.WritableByteChannel;
  * Small ones are copied into a buffer, because a system call and a packet for each would cost more than the copy. So are those in the
  * {@link TailBuffer}, which a slow client must not hold up.
  *
- * <p>A slice reads either from that buffer or from the files, and changes over at most once, when the buffer lacks one of its bytes.
+ * <p>A slice has a fixed boundary between the files and that buffer, so repeated reads get each byte from the same source. The boundary moves
+ * only when the buffer has evicted one of its bytes. The newest bytes never come from a direct file, because the next write drops their
+ * block from the page cache.
  */
 final class ExtentSlice implements LogSlice {
     private static final int MIN_TRANSFER_BYTES = 8 << 10;
@@ -27,7 +29,10 @@ final class ExtentSlice implements LogSlice {
     private final LogTail tail;
     private final Extents extents;
     private final int[] pinned;
-    private boolean isInTail;
+
+    /** The place from which bytes are read from the {@link TailBuffer}. */
+    private long tailFrom;
+
     private Runnable onEviction = () -> {};
     private boolean closed;
 
@@ -36,7 +41,7 @@ final class ExtentSlice implements LogSlice {
         this.files = files;
         this.tail = tail;
         this.extents = extents;
-        this.isInTail = tail.prepare(extents);
+        this.tailFrom = tail.prepare(extents);
         this.pinned = extents.files();
         files.pin(pinned);
     }
@@ -82,7 +87,7 @@ final class ExtentSlice implements LogSlice {
     }
 
     private boolean isLargeAndInFile(int extent) {
-        return !isInTail && isLarge(extent);
+        return isLarge(extent) && Place.of(extents.file(extent), extents.endPosition(extent)) <= tailFrom;
     }
 
     private boolean isLarge(int extent) {
@@ -145,15 +150,18 @@ final class ExtentSlice implements LogSlice {
     }
 
     private void read(int file, long position, ByteBuffer into) {
-        if (isInTail) {
-            if (tail.read(Place.of(file, position), into)) {
-                return;
-            }
-            tail.writeOut(extents.lastPlace());
-            isInTail = false;
+        long place = Place.of(file, position);
+        int count = into.remaining();
+        int inFile = (int) Math.max(0, Math.min(place + count, tailFrom) - place);
+        if (inFile < count && !tail.read(place + inFile, into.slice(inFile, count - inFile))) {
+            tailFrom = Math.max(place + count, tail.newerHalf());
+            tail.writeOut(Math.min(tailFrom, extents.lastPlace()));
             onEviction.run();
+            inFile = count;
         }
-        files.read(file, position, into);
+        if (inFile > 0) {
+            files.read(file, position, into.slice(0, inFile));
+        }
     }
 
     @Override

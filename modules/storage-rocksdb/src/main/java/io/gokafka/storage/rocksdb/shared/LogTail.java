@@ -7,9 +7,14 @@ interface LogTail {
     /** For a storage that is not being written. */
     LogTail NONE = new LogTail() {};
 
-    /** Prepares a read. Returns whether the extents start in the {@link TailBuffer}; if not, they are all in their files. */
-    default boolean prepare(Extents extents) {
-        return false;
+    /** Prepares a read. Returns the place at which the {@link TailBuffer} starts; the extents' bytes before it are in their files. */
+    default long prepare(Extents extents) {
+        return Long.MAX_VALUE;
+    }
+
+    /** See {@link TailBuffer#newerHalf}. */
+    default long newerHalf() {
+        return Long.MAX_VALUE;
     }
 
     /** Hands the bytes before a place to the operating system, for a reader that must see the file itself. */

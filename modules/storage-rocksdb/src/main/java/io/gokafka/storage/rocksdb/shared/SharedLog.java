@@ -168,17 +168,20 @@ final class SharedLog implements LogTail, AutoCloseable {
     }
 
     @Override
-    public boolean prepare(Extents extents) {
+    public long prepare(Extents extents) {
         int file = extents.file(0);
         long behind = (Place.file(end) - file) * options.fileBytes() + Place.position(end) - extents.position(0);
         if (!LogFolder.isMoved(file) && behind > direct.cacheBytes()) {
             direct.policy().noteLaggingRead(extents.size());
         }
-        if (holds(Place.of(file, extents.position(0)))) {
-            return true;
-        }
-        writeOut(extents.lastPlace());
-        return false;
+        long cachedFrom = direct.cache().map(TailBuffer::start).orElse(Long.MAX_VALUE);
+        writeOut(Math.min(cachedFrom, extents.lastPlace()));
+        return cachedFrom;
+    }
+
+    @Override
+    public long newerHalf() {
+        return direct.cache().map(TailBuffer::newerHalf).orElse(Long.MAX_VALUE);
     }
 
     @Override

@@ -79,6 +79,29 @@ final class TailBuffer {
         return List.of(ring.slice(from, first), ring.slice(0, count - first));
     }
 
+    /** The place of the oldest cached byte, or {@link Long#MAX_VALUE} if no file is cached. */
+    long start() {
+        return placeOf(oldest);
+    }
+
+    /** Like {@link #start}, but leaves out the half of a full ring that is evicted next. */
+    long newerHalf() {
+        return placeOf(oldest + capacity() / 2);
+    }
+
+    /** A cursor before the first file stands for that file's start. */
+    private long placeOf(long cursor) {
+        long first = Long.MAX_VALUE;
+        long found = Long.MIN_VALUE;
+        for (Map.Entry<Integer, Long> file : starts.entrySet()) {
+            first = Math.min(first, Place.startOf(file.getKey()));
+            if (file.getValue() <= cursor) {
+                found = Math.max(found, Place.of(file.getKey(), cursor - file.getValue()));
+            }
+        }
+        return found == Long.MIN_VALUE ? first : found;
+    }
+
     /** Whether the byte at a place is cached. */
     boolean holds(long place) {
         Long start = starts.get(Place.file(place));

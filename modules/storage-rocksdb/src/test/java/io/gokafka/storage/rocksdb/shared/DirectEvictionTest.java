@@ -20,6 +20,23 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class DirectEvictionTest {
     @Test
+    void theBlockThatIsWrittenAgainIsNeverReadFromItsFile(@TempDir Path directory) throws IOException {
+        DirectWrites always = new DirectWrites(4 * TailBuffer.BLOCK, () -> true);
+        always.prepare();
+        try (World world = new World(directory, "24KiB", () -> always)) {
+            world.fill(100, "a", "busy");
+            assumeTrue(always.forNextFile().isPresent(), "the temporary directory has no direct I/O");
+            world.fill(1, "a");
+            world.overwrite(world.placeOf("a", 100), 1);
+            PartitionLog log = world.log("a");
+            try (LogSlice slice = log.read(0, 101, 1 << 20)) {
+                var _ = new EntryVerifier(log, log.entryAtOffset(0).orElseThrow()).copy(slice);
+                assertEquals(log.sizeInBytes(), slice.size());
+            }
+        }
+    }
+
+    @Test
     void bytesThatWereVerifiedInTheCacheAreCheckedAgainWhenTheyComeFromTheDisk(@TempDir Path directory)
             throws IOException {
         DirectWrites always = new DirectWrites(4 * TailBuffer.BLOCK, () -> true);
