@@ -49,17 +49,14 @@ public enum ViewDecision {
         }
         boolean reached = hasMajority && !hadMajority;
         boolean leaderLeft = observer.leader().filter(l -> !contains(now, l)).isPresent();
-        boolean isDue = reached || leaderLeft || isOrphaned(before, now, observer);
+        boolean isDue = reached || leaderLeft || (hasMajority && isOrphaned(before, now, observer));
         return isDue && isFirst(now, observer) ? ELECT : NOTHING;
     }
 
-    /** Whether the view has a new first member, no known leader, and at least as many members as a majority. */
+    /** Whether the view has a new first member and no known leader. */
     private static boolean isOrphaned(Optional<List<Member>> before, List<Member> now, Observer observer) {
         boolean newFirst = before.isEmpty() || !first(before.get()).equals(first(now));
-        return newFirst
-                && !observer.leads()
-                && observer.leader().isEmpty()
-                && now.size() >= Quorum.size(observer.voters());
+        return newFirst && !observer.leads() && observer.leader().isEmpty();
     }
 
     /** Uses no stream, because all groups of a broker run this for each view. */
