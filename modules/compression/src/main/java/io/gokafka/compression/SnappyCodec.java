@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.xerial.snappy.Snappy;
 import org.xerial.snappy.SnappyError;
@@ -94,7 +95,7 @@ public final class SnappyCodec implements RecordCodec {
             blocks.add(new Block(in.position(), size));
             in.position(in.position() + size);
         }
-        return blocks;
+        return Collections.unmodifiableList(blocks);
     }
 
     /** The sum of what the blocks claim, which the library trusts, so far as each can hold as much. */

@@ -42,7 +42,7 @@ public final class TestHost implements UnaryOperator<List<String>> {
         try {
             List<String> answer = new ArrayList<>(List.of("ok"));
             answer.addAll(run(command.getFirst(), command.subList(1, command.size())));
-            return answer;
+            return List.copyOf(answer);
         } catch (IllegalArgumentException | IllegalStateException e) {
             return List.of(e instanceof IllegalStateException ? "failed" : "invalid", String.valueOf(e.getMessage()));
         } catch (RequestException e) {

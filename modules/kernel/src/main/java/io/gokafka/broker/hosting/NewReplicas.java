@@ -36,7 +36,7 @@ record NewReplicas(PartitionKey key, GroupStatus group, Placement placement) {
                         .forEach(p -> changed.add(new PartitionKey(topic.id(), p)));
             }
         }
-        return changed;
+        return List.copyOf(changed);
     }
 
     /**

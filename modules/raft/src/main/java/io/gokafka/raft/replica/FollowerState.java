@@ -8,6 +8,7 @@ import io.gokafka.raft.message.RaftMessage;
 import io.gokafka.raft.rules.AppendCheck;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -101,7 +102,7 @@ final class FollowerState {
                     e.getMessage());
             return List.of();
         }
-        return batches;
+        return Collections.unmodifiableList(batches);
     }
 
     /** Raft's own entries are accepted even when the disk is short of space: they are few, and no leader can make progress without them. */

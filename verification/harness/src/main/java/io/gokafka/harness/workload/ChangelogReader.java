@@ -47,7 +47,7 @@ public final class ChangelogReader {
                 Table table = read(deadline);
                 List<String> wrong = new ArrayList<>(table.wrong());
                 wrong.addAll(changelog.violations("a reader of " + Changelog.PARTITION, table.latest()));
-                return wrong;
+                return List.copyOf(wrong);
             } catch (RuntimeException e) {
                 if (System.nanoTime() - deadline >= 0) {
                     return List.of(Changelog.PARTITION + " could not be read within " + timeout + ": " + e);

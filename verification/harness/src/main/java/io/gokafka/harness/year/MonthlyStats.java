@@ -43,7 +43,7 @@ public final class MonthlyStats {
                                     .formatted(
                                             metric.heading(), base, value(month, metric), month, metric.limit(base))));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private long value(int month, Metric metric) {

@@ -52,7 +52,7 @@ public final class ForkedMetadata {
                     Optional.empty(),
                     BrokerConfigs.withoutName(image.brokerConfigs().cluster())));
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     /** Applies the same records directly to a stopped broker's state, because its fork may never have elected a leader. */

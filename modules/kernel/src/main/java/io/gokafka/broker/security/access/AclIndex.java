@@ -7,6 +7,7 @@ import io.gokafka.api.security.Right;
 import io.gokafka.api.security.Session;
 import io.gokafka.broker.text.Hosts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ final class AclIndex {
                 found.add(rules);
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** The deciding ACL: a deny if there is one, otherwise an allow, otherwise none. */

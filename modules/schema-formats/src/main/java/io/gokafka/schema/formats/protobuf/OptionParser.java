@@ -58,7 +58,7 @@ final class OptionParser {
                 tokens.expect(",");
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private UninterpretedOption withValue(UninterpretedOption.Builder option) {

@@ -41,7 +41,7 @@ record StoredShareState(Cluster cluster, String group) {
             }
             finished.addAll(read(partition, layout.route(partition), coordinator));
         }
-        return finished;
+        return List.copyOf(finished);
     }
 
     private String key(TopicPartition partition, Layout layout) {

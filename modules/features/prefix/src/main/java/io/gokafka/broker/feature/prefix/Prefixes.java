@@ -84,6 +84,6 @@ record Prefixes(NavigableMap<String, Prefix> byName, boolean isAnyFull) {
                                 Objects.requireNonNull(topics.get(prefix)).add(topic));
             }
         }
-        return topics;
+        return Collections.unmodifiableMap(topics);
     }
 }

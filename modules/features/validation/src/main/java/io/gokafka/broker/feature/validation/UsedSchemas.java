@@ -13,6 +13,7 @@ import io.gokafka.api.schema.SchemaLimits;
 import io.gokafka.broker.partition.read.Decompression;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -100,7 +101,7 @@ record UsedSchemas(RecordBatch batch, List<Part> parts, Set<SchemaKey> protobufK
             while (indexes.size() < count) {
                 indexes.add(Varint.readInt(payload));
             }
-            return indexes;
+            return Collections.unmodifiableList(indexes);
         } catch (InvalidBatchException e) {
             return MALFORMED;
         }

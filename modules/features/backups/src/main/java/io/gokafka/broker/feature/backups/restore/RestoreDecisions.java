@@ -122,7 +122,7 @@ public final class RestoreDecisions {
             changes.addAll(UsedOffsets.onDeletion(image, topic, Objects.requireNonNull(ends.get(topic.id()))));
             changes.add(new ClusterRecord.TopicDeleted(topic.id()));
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     /** Lets the partitions' leaders skip the gaps that those leaders have reported. */
@@ -158,7 +158,7 @@ public final class RestoreDecisions {
         if (hasSchedule) {
             changes.add(BackupSchedule.asked(BackupsImage.of(image).made(), false));
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     /** See {@link CancelRestore}. The notes stay, because the notes name the backups of replaced topics. */

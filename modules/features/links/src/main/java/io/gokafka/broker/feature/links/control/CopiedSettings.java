@@ -10,6 +10,7 @@ import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import io.gokafka.broker.transfer.Finding;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,7 +89,7 @@ record CopiedSettings(
                 }
             }
         }
-        return tiering;
+        return Collections.unmodifiableMap(tiering);
     }
 
     /** Changes the settings of a copy. Settings that links do not follow stay. */

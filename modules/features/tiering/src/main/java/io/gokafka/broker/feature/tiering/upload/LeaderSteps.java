@@ -100,7 +100,7 @@ final class LeaderSteps {
         if (isDue) {
             steps.add(this::upload);
         }
-        return steps;
+        return List.copyOf(steps);
     }
 
     private static long localStart(TierList list) {
