@@ -66,7 +66,8 @@ record CapacityCase(int partitions, Beside beside) implements Case {
                     : PrebuiltProducer.runFor(brokers, SETTLE);
             Path folder = round.peer().nodes().getFirst().directory();
             Optional<DiskCounters> diskBefore = DiskCounters.of(folder);
-            OptionalLong rewrittenBefore = Rewrites.bytes(round.peer());
+            OptionalLong rewrittenBefore =
+                    beside == Beside.RETENTION ? Rewrites.bytes(round.peer()) : OptionalLong.empty();
             Round.Timing timing = round.startTiming();
             long began = System.nanoTime();
             long bytes = PrebuiltProducer.runFor(brokers, Duration.ofMillis(round.scaled(MILLIS)));
