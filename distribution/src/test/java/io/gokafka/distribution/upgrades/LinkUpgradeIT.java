@@ -34,6 +34,11 @@ final class LinkUpgradeIT {
             awaitOffset(standby, 2);
 
             restart(standby, Image.built(), "--set", "hold-feature-level=true");
+            // An offset follows a reset only once a round of this version has marked it as copied.
+            Await.until(
+                    "the link has finished a round",
+                    Kafka.TIMEOUT,
+                    () -> links.attempt("status", "main").out().contains("queue mailer"));
             primary.run("groups", "reset", "billing", "--topic", "orders", "--partition", "0", "--to", "1");
             awaitOffset(standby, 1);
             links.fails("queue mailer", "verify", "main");
