@@ -67,7 +67,7 @@ final class IndexSpaceTest {
         }
     }
 
-    /** Appends wait for this deletion. It takes a fraction of a second, or a minute if its time is quadratic. */
+    /** Appends wait for this deletion. It takes a fraction of a second, or many seconds if its time is quadratic. */
     @Test
     void theUnflushedKeysOfThousandsOfLogsAreDeletedQuickly() throws IOException {
         RecordBatch batch = RecordBatch.at(Batches.at(1000, 1, "value"));
