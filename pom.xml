@@ -18,6 +18,7 @@
 
   <modules>
     <module>modules/api</module>
+    <module>modules/common</module>
     <module>modules/testing/faulty-disk</module>
     <module>modules/compression</module>
     <module>modules/testing/tck</module>
@@ -65,6 +66,7 @@
     <nimbus.version>10.11.2</nimbus.version>
     <!-- A parent POM of 12.1.17 does not resolve. -->
     <jetty.version>12.1.16</jetty.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <gson.version>2.15.0</gson.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
     <avro.version>1.12.2</avro.version>
@@ -255,6 +257,11 @@
       <dependency>
         <groupId>io.gokafka</groupId>
         <artifactId>gokafka-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-common</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -560,7 +567,7 @@
               </goals>
               <configuration>
                 <includeScope>runtime</includeScope>
-                <excludeArtifactIds>gokafka-api</excludeArtifactIds>
+                <excludeArtifactIds>gokafka-api,gokafka-common,commons-io</excludeArtifactIds>
                 <outputFile>${project.build.directory}/plugin.path</outputFile>
                 <pathSeparator>:</pathSeparator>
               </configuration>

@@ -17,6 +17,10 @@
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-common</artifactId>
+    </dependency>
     <!-- A topic's compression.type makes the broker compress what this client has produced. -->
     <dependency>
       <groupId>io.gokafka</groupId>

@@ -18,6 +18,10 @@
       <artifactId>gokafka-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-common</artifactId>
+    </dependency>
+    <dependency>
       <!-- One HTTP client is enough. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>

@@ -18,6 +18,10 @@
       <artifactId>gokafka-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-common</artifactId>
+    </dependency>
+    <dependency>
       <!-- The root pom does not manage Jackson: Kafka Connect, in verification/pipeline, needs its own. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

@@ -18,6 +18,10 @@
       <artifactId>gokafka-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <exclusions>

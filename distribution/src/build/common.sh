@@ -4,7 +4,7 @@ root=$(cd "$(dirname "$0")/../../.." && pwd -P)
 scripts=$root/distribution/src/build
 target=$root/distribution/target
 # The modules that plugins and features compile against.
-sdk_modules="api testing/faulty-disk testing/tck support http kernel features/contract"
+sdk_modules="api common testing/faulty-disk testing/tck support http kernel features/contract"
 
 fail() {
   echo "gokafka: $*" >&2

@@ -4,6 +4,7 @@
  */
 module io.gokafka.broker {
     requires transitive io.gokafka.api;
+    requires io.gokafka.common;
     requires transitive io.gokafka.kernel;
     requires io.gokafka.coordinator;
     requires io.gokafka.feature.backups;

@@ -7,6 +7,7 @@
 module io.gokafka.cli {
     requires com.google.gson;
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires io.gokafka.broker;
     requires io.gokafka.client;
     requires io.gokafka.feature.contract; // operations that the console has too, and other schema registries

@@ -8,6 +8,7 @@
  */
 module io.gokafka.client {
     requires transitive io.gokafka.api;
+    requires io.gokafka.common;
     requires static org.jspecify;
 
     exports io.gokafka.client;

@@ -7,6 +7,7 @@
  */
 module io.gokafka.consensus.jgroups {
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires io.gokafka.raft;
     requires java.logging; // JGroups logs to it; its loggers are made quiet here
     requires org.jgroups;

@@ -7,6 +7,7 @@
  */
 module io.gokafka.kernel {
     requires transitive io.gokafka.api;
+    requires transitive io.gokafka.common;
     requires transitive io.gokafka.http;
     requires transitive io.gokafka.support;
     requires com.nimbusds.jose.jwt; // tokens of OAUTHBEARER

@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // the digit is a part of the name S3, and no version
 module io.gokafka.objects.s3 {
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires software.amazon.awssdk.auth;
     requires software.amazon.awssdk.awscore;
     requires software.amazon.awssdk.core;

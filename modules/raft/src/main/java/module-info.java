@@ -5,6 +5,7 @@
  */
 module io.gokafka.raft {
     requires transitive io.gokafka.api;
+    requires transitive io.gokafka.common;
     requires static org.jspecify;
 
     exports io.gokafka.raft;

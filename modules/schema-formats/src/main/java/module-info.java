@@ -7,6 +7,7 @@ module io.gokafka.schema.formats {
     requires com.google.re2j; // patterns of JSON Schema
     requires com.networknt.schema;
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires org.apache.avro;
     requires proto.google.common.protos; // the imports google/type/*.proto
     requires static org.jspecify;

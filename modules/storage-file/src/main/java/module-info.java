@@ -7,6 +7,7 @@ import io.gokafka.storage.file.FileStorageProvider;
  */
 module io.gokafka.storage.file {
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires static org.jspecify;
 
     provides StorageProvider with

@@ -10,6 +10,7 @@ import io.gokafka.storage.rocksdb.RocksStorageProvider;
  */
 module io.gokafka.storage.rocksdb {
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires java.management;
     requires jdk.management;
     requires rocksdbjni;

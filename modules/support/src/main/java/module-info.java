@@ -1,6 +1,7 @@
 /** What a broker needs before it has a cluster: settings, clocks, the data directory's own files, and small tools. Knows no partition and no metadata. */
 module io.gokafka.support {
     requires transitive io.gokafka.api;
+    requires transitive io.gokafka.common;
     requires static org.jspecify;
 
     // Released API, which programs read through io.gokafka.broker.

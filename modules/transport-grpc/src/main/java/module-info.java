@@ -7,6 +7,7 @@
 module io.gokafka.transport.grpc {
     requires com.google.protobuf;
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires io.gokafka.transport.grpc.proto;
     requires io.grpc;
     requires io.grpc.netty;

@@ -7,6 +7,7 @@
 module io.gokafka.transport.kafka {
     requires com.google.re2j; // transactional ID patterns
     requires io.gokafka.api;
+    requires io.gokafka.common;
     requires java.security.sasl; // authenticating to a link's source
     requires kafka.clients;
     requires static org.jspecify;

@@ -13,6 +13,7 @@
  */
 module io.gokafka.tck {
     requires transitive io.gokafka.api;
+    requires io.gokafka.common;
     requires io.gokafka.faultydisk;
     requires jdk.httpserver; // the mock of S3
     requires transitive org.junit.jupiter.api;

@@ -25,6 +25,7 @@ final class DependencyRulesTest {
     private static final Pattern PROVIDES =
             Pattern.compile("^\\s*provides (?!io\\.gokafka\\.broker\\.)", Pattern.MULTILINE);
     private static final String API = "io.gokafka.api";
+    private static final String COMMON = "io.gokafka.common";
     private static final String RAFT = "io.gokafka.raft";
 
     /** A module's name, and what it requires. */
@@ -61,8 +62,8 @@ final class DependencyRulesTest {
     }
 
     @Test
-    void raftDependsOnTheApiAlone() {
-        assertEquals(Set.of("org.jspecify", API), REQUIRED.get(RAFT));
+    void raftDependsOnlyOnTheApiAndTheSharedCode() {
+        assertEquals(Set.of("org.jspecify", API, COMMON), REQUIRED.get(RAFT));
     }
 
     @Test
@@ -80,6 +81,7 @@ final class DependencyRulesTest {
                     .filter(other -> other.startsWith("io.gokafka."))
                     .forEach(other -> assertTrue(
                             other.equals(API)
+                                    || other.equals(COMMON)
                                     || other.equals(RAFT)
                                     || other.startsWith(plugin + ".")
                                     || knowsNothing(other),

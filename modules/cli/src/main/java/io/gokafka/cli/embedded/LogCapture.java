@@ -29,6 +29,7 @@ final class LogCapture extends Handler {
                     "io.gokafka.api",
                     "io.gokafka.broker",
                     "io.gokafka.cli.embedded",
+                    "io.gokafka.common",
                     "io.gokafka.consensus",
                     "io.gokafka.raft",
                     "io.gokafka.storage",

@@ -1,0 +1,11 @@
+/**
+ * The code that the bundled plugins, the broker and the client share. Unlike {@code io.gokafka.api}, it may change in any release.
+ */
+module io.gokafka.common {
+    requires transitive io.gokafka.api;
+    requires org.apache.commons.io;
+    requires static org.jspecify;
+
+    exports io.gokafka.common.text;
+    exports io.gokafka.common.time;
+}
