@@ -29,8 +29,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one broker for offsets. While a few requests are under way, further ones wait and then go together, so that those of thousands of
- * partitions are a few messages. Brokers that do not know such messages are asked one by one.
+ * Looks up offsets on one broker. Once a few requests are in flight, further ones are queued and batched, so that thousands of partitions
+ * take only a few messages.
  */
 final class OffsetsQueue {
     private static final int SINGLE_AT_ONCE = 8;
@@ -42,7 +42,6 @@ final class OffsetsQueue {
     private final Function<Waiting, CompletableFuture<ListOffsets.Result>> single;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int underWay;
-    private boolean isOld;
 
     /** A request that is not answered yet. */
     record Waiting(ListOffsets request, RequestContext context, CompletableFuture<ListOffsets.Result> answer) {}
@@ -62,7 +61,7 @@ final class OffsetsQueue {
     CompletableFuture<ListOffsets.Result> submit(ListOffsets request, RequestContext context) {
         Waiting mine = new Waiting(request, context, new CompletableFuture<>());
         synchronized (this) {
-            if (!isOld && underWay >= SINGLE_AT_ONCE) {
+            if (underWay >= SINGLE_AT_ONCE) {
                 waiting.add(mine);
                 return mine.answer();
             }
@@ -148,10 +147,6 @@ final class OffsetsQueue {
         @Override
         public void onError(Throwable error) {
             Status status = Status.fromThrowable(error);
-            if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-                askOneByOne(together);
-                return;
-            }
             Failure failure =
                     Failures.detail(Status.trailersFromThrowable(error)).orElseGet(() -> Failures.guess(status, who));
             fail(failure);
@@ -176,17 +171,5 @@ final class OffsetsQueue {
         } else {
             one.answer().completeExceptionally(Failures.read(outcome.getError()).toException());
         }
-    }
-
-    /** The broker is older than this message. */
-    private void askOneByOne(List<Waiting> refused) {
-        List<Waiting> all = new ArrayList<>(refused);
-        synchronized (this) {
-            isOld = true;
-            all.addAll(waiting);
-            waiting.clear();
-            underWay += all.size() - 1;
-        }
-        all.forEach(this::sendSingle);
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The messages of quotas, which cannot be derived: one message holds an entity together with its limits. */
 final class QuotaMessages {
-    /** Clients of earlier versions refuse an answer that has another type in its first list. */
+    /** The types in the field {@code quotas}. The API puts all others in {@code more_quotas}. */
     private static final Set<QuotaType> FIRST_TYPES =
             Set.of(QuotaType.PRODUCER_BYTE_RATE, QuotaType.CONSUMER_BYTE_RATE, QuotaType.REQUEST_PERCENTAGE);
 

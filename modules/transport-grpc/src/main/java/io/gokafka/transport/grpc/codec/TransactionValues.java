@@ -50,7 +50,7 @@ public final class TransactionValues {
 
     static io.gokafka.transport.grpc.proto.Isolation write(Isolation isolation) {
         return switch (isolation) {
-            // as requests that older brokers know
+            // protobuf's default, which takes no bytes
             case READ_UNCOMMITTED -> io.gokafka.transport.grpc.proto.Isolation.ISOLATION_UNSPECIFIED;
             case READ_COMMITTED -> io.gokafka.transport.grpc.proto.Isolation.ISOLATION_READ_COMMITTED;
             case READ_DELAYED -> io.gokafka.transport.grpc.proto.Isolation.ISOLATION_READ_DELAYED;

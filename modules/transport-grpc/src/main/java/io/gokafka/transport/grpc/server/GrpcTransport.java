@@ -72,12 +72,8 @@ public final class GrpcTransport implements Transport {
                 new ThrottledRequests(context.requests(), context.security().quotas()), settings.maxFetchBytes());
         Listening listening = new Listening(settings, context.security(), limits, threads, foreign);
         for (Listener listener : settings.listeners()) {
-            Requests view = view(broker, listener, context.settings());
             Services services = new Services(
-                    context.settings().get(ServerSettings.HIDE_SUBJECT_ACLS) ? new EarlierClients(view) : view,
-                    new ProduceMapping(context.clock()),
-                    limits,
-                    drain);
+                    view(broker, listener, context.settings()), new ProduceMapping(context.clock()), limits, drain);
             Server server = listening.start(listener, services);
             servers.add(server);
             bound.add(new Bound(listener, port(server)));

@@ -89,12 +89,6 @@ public record ServerSettings(
             Duration.ofMinutes(1),
             "Maximum time to wait for in-flight requests to finish during shutdown.");
 
-    static final ConfigKey<Boolean> HIDE_SUBJECT_ACLS = ConfigKey.flag(
-            "grpc-hide-subject-acls",
-            false,
-            "Omit schema subject ACLs when an older gokafka client lists all ACLs."
-                    + " Enable this only if such a client fails to list ACLs. Kafka clients are not affected.");
-
     /** All keys. */
     public static final List<ConfigKey<?>> KEYS = List.of(
             ADDR,
@@ -105,8 +99,7 @@ public record ServerSettings(
             MAX_CALLS,
             MAX_IN_FLIGHT,
             MAX_FETCH,
-            DRAIN_TIMEOUT,
-            HIDE_SUBJECT_ACLS);
+            DRAIN_TIMEOUT);
 
     static boolean isAdvertisedAutomatically(Settings settings) {
         return settings.get(ADVERTISED_ADDR).equals(AutoAddress.SETTING);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class SecurityMappingsTest {
     @Test
-    void newQuotasArriveAndStayOutOfTheListThatEarlierClientsRead() {
+    void quotasAreSplitBetweenTheTwoListsByType() {
         DescribeQuotas.Result all = new DescribeQuotas.Result(Map.of(
                 new QuotaEntity(Optional.of("ann"), Optional.empty()),
                 Map.of(QuotaType.PRODUCER_BYTE_RATE, 1.0, QuotaType.CONTROLLER_MUTATION_RATE, 2.0),

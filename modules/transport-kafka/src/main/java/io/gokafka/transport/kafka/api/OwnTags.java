@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
  * The tagged fields (KIP-482) that a link uses to ask another gokafka cluster for more than the Kafka protocol offers, so that it needs no
- * second port on its source. Kafka and earlier versions of gokafka ignore them. The tag numbers are far above Kafka's own, and never
+ * second port on its source. Kafka ignores them. The tag numbers are far above Kafka's own, and never
  * change.
  */
 public final class OwnTags {

@@ -2,7 +2,6 @@ package io.gokafka.transport.kafka.cluster;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.LogId;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.Metadata;
@@ -128,11 +127,7 @@ final class DescribeQuorumApi extends AbstractApi<DescribeQuorumRequestData> {
     }
 
     private static DescribeQuorumResponseData failed(Failure failure) {
-        return failure.code() == ErrorCode.UNKNOWN_TOPIC
-                ? failed(
-                        Errors.UNSUPPORTED_VERSION,
-                        "the metadata leader is running an older version that does not support this request")
-                : failed(KafkaErrors.admin(failure.code()), failure.message());
+        return failed(KafkaErrors.admin(failure.code()), failure.message());
     }
 
     private static DescribeQuorumResponseData failed(Errors error, String message) {

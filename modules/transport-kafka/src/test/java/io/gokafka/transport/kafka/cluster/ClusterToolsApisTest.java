@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Feature;
-import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.transport.kafka.api.Asked;
@@ -39,14 +38,6 @@ class ClusterToolsApisTest {
         assertEquals(
                 Errors.INVALID_REQUEST.code(),
                 describeQuorum(ClusterSamples.broker(), "orders").errorCode());
-    }
-
-    @Test
-    void metadataThatABrokerOfAnEarlierVersionLeadsIsNotDescribed() {
-        Asked earlier = ClusterSamples.broker().failing(ListOffsets.class, ErrorCode.UNKNOWN_TOPIC);
-        assertEquals(
-                Errors.UNSUPPORTED_VERSION.code(),
-                describeQuorum(earlier, "__cluster_metadata").errorCode());
     }
 
     private static DescribeQuorumResponseData describeQuorum(Asked broker, String topic) {
