@@ -32,14 +32,6 @@ public interface ConsensusProvider {
     }
 
     /**
-     * The feature level from which every broker with this plugin can take part in restores, links, throttled reassignments and unclean
-     * elections. Below that level, the cluster rejects these operations. 0 by default.
-     */
-    default int featureLevel() {
-        return 0;
-    }
-
-    /**
      * Binds the broker's replication address and starts looking for its peers; returns without waiting for them.
      *
      * @throws ConsensusException if the address cannot be bound; the message tells the operator why

@@ -103,11 +103,6 @@ final class InContext {
         }
 
         @Override
-        public int featureLevel() {
-            return plugin.featureLevel();
-        }
-
-        @Override
         public Consensus start(ConsensusContext context) {
             return withContextLoader(plugin, () -> plugin.start(context));
         }

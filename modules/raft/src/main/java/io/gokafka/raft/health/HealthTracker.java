@@ -49,21 +49,13 @@ final class HealthTracker {
         return complaints;
     }
 
-    /**
-     * @param hasOldPeer whether a reachable broker predates heartbeats. If so there are no suspects, as it would keep handing leadership
-     *     back to them
-     */
-    ClusterHealth health(Map<BrokerId, Report> reports, boolean hasOldPeer) {
+    ClusterHealth health(Map<BrokerId, Report> reports) {
         Set<BrokerId> reachedByOthers = running(reports);
         reachedByOthers.removeAll(reports.keySet());
-        return new ClusterHealth(
-                reachedByOthers, brokenLinks.all(), hasOldPeer ? Map.of() : SuspectRules.suspects(reports, members()));
+        return new ClusterHealth(reachedByOthers, brokenLinks.all(), SuspectRules.suspects(reports, members()));
     }
 
-    /**
-     * The peers whose last report announced a shutdown. A peer that returns without a report predates heartbeats, and is no longer
-     * stopping.
-     */
+    /** The peers whose last report announced a shutdown, including those that have since left the view. */
     Set<BrokerId> stopping(Map<BrokerId, Report> reports, Set<BrokerId> view, BrokerId self) {
         stopping.removeIf(broker -> view.contains(broker) || !members.containsKey(broker));
         reports.forEach((broker, report) -> {

@@ -30,7 +30,7 @@ public record Heartbeat(Kind kind, boolean hearsYou, Report report) {
      * @param syncMillis the sender's sustained fsync latency over the last few seconds; 0 for a fast disk
      * @param isStopping whether the sender is handing over its leaderships before a shutdown
      * @param complaints the brokers that the sender considers unhealthy
-     * @param thawed the peers that recently resumed after a long silence; always empty from older versions
+     * @param thawed the peers that recently resumed after a long silence
      */
     public record Report(
             Set<BrokerId> reaches,

@@ -99,8 +99,6 @@ public final class HeartbeatCodec {
                 }
             }
         }
-        // An earlier version's report ends here, and the padding of its probes reads as an empty set.
-        Set<BrokerId> thawed = in.available() > 0 ? readBrokers(in) : Set.of();
-        return new Heartbeat.Report(reaches, syncMillis, isStopping, complaints, thawed);
+        return new Heartbeat.Report(reaches, syncMillis, isStopping, complaints, readBrokers(in));
     }
 }

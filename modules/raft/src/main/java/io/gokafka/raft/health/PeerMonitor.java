@@ -50,7 +50,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
          * Publishes a new view to the groups.
          *
          * @param linked the processes whose links are up, the oldest link first
-         * @return the other brokers in that view, excluding fenced processes and including peers that predate heartbeats
+         * @return the other brokers in that view, a subset of {@code linked} without fenced processes
          */
         Map<BrokerId, P> show(List<P> linked);
 
@@ -136,7 +136,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
         lastProcesses.keySet().retainAll(members);
     }
 
-    /** Starts monitoring a newly discovered process that supports heartbeats. */
+    /** Starts monitoring a newly discovered process. */
     public synchronized void met(BrokerId broker, P process) {
         if (!links.containsKey(process)) {
             PeerLink link = new PeerLink(broker);
@@ -172,7 +172,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
             return;
         }
         met(broker, process);
-        PeerLink link = Objects.requireNonNull(links.get(process));
+        PeerLink link = linkTo(process);
         boolean wasUp = link.isUp();
         boolean hasNews = !link.report().equals(heartbeat.report());
         if (link.receive(heartbeat)) {
@@ -216,7 +216,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
     }
 
     private void countIfCrashed(BrokerId broker, P process) {
-        P last = links.containsKey(process) ? lastProcesses.put(broker, process) : lastProcesses.remove(broker);
+        P last = lastProcesses.put(broker, process);
         if (last != null && !last.equals(process)) {
             tracker.historyOf(broker).ifPresent(history -> history.add(Incident.CRASH, timers.nanos()));
         }
@@ -273,14 +273,11 @@ public final class PeerMonitor<P> implements BrokerHealth {
 
     /** Recomputes the report and the health, and sends a changed report to the peers immediately. Returns whether the health changed. */
     private boolean assess() {
-        Set<BrokerId> reaches = new HashSet<>(Set.of(self));
+        Set<BrokerId> reaches = new HashSet<>(view.keySet());
+        reaches.add(self);
         Set<BrokerId> thawed = new HashSet<>();
         view.forEach((broker, process) -> {
-            PeerLink link = links.get(process);
-            if (link != null) {
-                reaches.add(broker);
-            }
-            if (link != null && link.hasThawed()) {
+            if (linkTo(process).hasThawed()) {
                 thawed.add(broker);
             }
         });
@@ -296,7 +293,7 @@ public final class PeerMonitor<P> implements BrokerHealth {
         Map<BrokerId, Report> reports = reports();
         stopping = tracker.stopping(reports, view.keySet(), self);
         ClusterHealth before = health;
-        health = tracker.health(reports, !reaches.containsAll(view.keySet()));
+        health = tracker.health(reports);
         return !health.equals(before);
     }
 
@@ -305,12 +302,15 @@ public final class PeerMonitor<P> implements BrokerHealth {
         Map<BrokerId, Report> reports = new HashMap<>();
         reports.put(self, report);
         view.forEach((broker, process) -> {
-            PeerLink link = links.get(process);
-            if (link != null && tracker.members().contains(broker)) {
-                reports.put(broker, link.report());
+            if (tracker.members().contains(broker)) {
+                reports.put(broker, linkTo(process).report());
             }
         });
         return reports;
+    }
+
+    private PeerLink linkTo(P process) {
+        return Objects.requireNonNull(links.get(process));
     }
 
     private void send(P process, PeerLink link) {

@@ -105,7 +105,6 @@ final class Monitors {
 
     final class Broker implements Timers, PeerMonitor.Port<String> {
         final PeerMonitor<String> monitor;
-        final Map<BrokerId, String> oldPeers = new HashMap<>();
         Set<BrokerId> reaches = Set.of();
         Duration diskWait = Duration.ZERO;
         int disconnects;
@@ -153,7 +152,7 @@ final class Monitors {
 
         @Override
         public Map<BrokerId, String> show(List<String> linked) {
-            Map<BrokerId, String> view = new HashMap<>(oldPeers);
+            Map<BrokerId, String> view = new HashMap<>();
             linked.forEach(each -> view.put(brokerOf(each), each));
             views += view.keySet().equals(reaches) ? 0 : 1;
             reaches = view.keySet();

@@ -223,15 +223,6 @@ class PeerMonitorTest {
     }
 
     @Test
-    void nobodyIsSuspectBesideABrokerWithoutHeartbeats() {
-        cluster.get(A).oldPeers.put(D, "d");
-        cluster.get(A).monitor.refresh();
-        cluster.get(C).diskWait = Duration.ofSeconds(2);
-        cluster.pass(10);
-        assertEquals(Map.of(), cluster.get(A).monitor.health().suspects());
-    }
-
-    @Test
     void failedHandBacksPauseAndCountOnceForManyGroups() {
         for (int round = 0; round < 3; round++) {
             assertTrue(cluster.get(A).monitor.mayHandBackTo(C));

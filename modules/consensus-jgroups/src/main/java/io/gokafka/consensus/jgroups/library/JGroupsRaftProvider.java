@@ -17,9 +17,6 @@ import java.util.Map;
 public final class JGroupsRaftProvider implements ConsensusProvider {
     private static final String NAME = "jgroups-raft";
 
-    /** Earlier versions of this plugin lack links, restores, throttles and unclean elections. */
-    private static final int FEATURE_LEVEL = 18;
-
     /** For {@link java.util.ServiceLoader}. */
     public JGroupsRaftProvider() {}
 
@@ -36,11 +33,6 @@ public final class JGroupsRaftProvider implements ConsensusProvider {
     @Override
     public Map<String, List<String>> settingAliases() {
         return JGroupsSettings.aliases(NAME);
-    }
-
-    @Override
-    public int featureLevel() {
-        return FEATURE_LEVEL;
     }
 
     @Override

@@ -50,7 +50,7 @@ final class HeartbeatProtocol extends Protocol implements PeerEvents {
     }
 
     private Optional<BrokerId> peerOf(Address process) {
-        return RaftIds.brokerOf(process).filter(broker -> !broker.equals(self) && RaftIds.hasHeartbeats(process));
+        return RaftIds.brokerOf(process).filter(broker -> !broker.equals(self));
     }
 
     @Override

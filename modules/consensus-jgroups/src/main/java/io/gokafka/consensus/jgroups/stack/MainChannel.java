@@ -24,7 +24,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.Receiver;
@@ -34,7 +33,7 @@ import org.jgroups.stack.Protocol;
 /**
  * A broker's single JGroups channel: TCP on the replication address, an explicit list of peers, no IP multicast and no diagnostics port. A
  * {@link PeerMonitor} decides which peers are reachable, because JGroups' cluster-wide view cannot express one broken link. That view
- * determines reachability only for peers whose version has no heartbeats.
+ * only decides which of two processes with the same ID came first.
  *
  * <p><b>Threading.</b> Safe for use by several threads.
  */
@@ -217,7 +216,7 @@ public final class MainChannel implements AutoCloseable {
     /** One process for each other broker, without fenced processes. */
     private Map<BrokerId, Address> admit(List<Address> linked) {
         Map<BrokerId, Address> processes = new TreeMap<>();
-        Stream.concat(common.stream().filter(member -> !RaftIds.hasHeartbeats(member)), linked.stream())
+        linked.stream()
                 .filter(peer -> !RaftIds.runsOnAny(peer, fenced) && !isSecondProcess(peer))
                 .forEach(peer ->
                         RaftIds.brokerOf(peer).ifPresent(broker -> processes.merge(broker, peer, this::chooseProcess)));

@@ -24,8 +24,6 @@ public final class RaftIds {
     /** This broker's wire version. Raise it when adding a message type or field. */
     public static final int WIRE_VERSION = 2;
 
-    private static final int VERSION_OF_HEARTBEATS = 2;
-
     private static final byte[] ID_KEY = "raft-id".getBytes(StandardCharsets.UTF_8);
     private static final byte[] VERSION_KEY = {'v'}; // short: an address is part of each message
     private static final byte[] DIRECTORY_KEY = {'d'};
@@ -72,11 +70,6 @@ public final class RaftIds {
         }
         byte[] version = uuid.get(VERSION_KEY);
         return OptionalInt.of(version == null || version.length == 0 ? 0 : Math.max(0, version[0] - ZERO));
-    }
-
-    /** Whether the broker of an address exchanges heartbeats with each peer. Earlier versions know only the view of JGroups. */
-    static boolean hasHeartbeats(Address address) {
-        return wireVersionOf(address).orElse(0) >= VERSION_OF_HEARTBEATS;
     }
 
     /** The broker that an address belongs to; empty if it is not a broker's address. */

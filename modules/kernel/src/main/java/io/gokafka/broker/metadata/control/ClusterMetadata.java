@@ -79,7 +79,6 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     private final TopicPolicy topics;
     private final MetadataLog log;
     private volatile String consensusName = "";
-    private volatile FeatureLevel consensusLevel = FeatureLevel.BASE;
 
     private ClusterMetadata(
             Storage storage,
@@ -255,12 +254,11 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     /** Records which consensus plugin this broker runs. Call this before the first request. */
     public void consensusIs(ConsensusProvider plugin) {
         consensusName = plugin.name();
-        consensusLevel = FeatureLevel.common(plugin.featureLevel());
     }
 
     @Override
     public void requireUpgradedConsensus(String what) {
-        image().level().require(consensusLevel, what + " with consensus=" + consensusName);
+        image().level().require(FeatureLevel.BASE, what + " with consensus=" + consensusName);
     }
 
     @Override
