@@ -82,7 +82,7 @@ public record ClusterImage(
                 leaders,
                 nextProducerId,
                 List.of(),
-                FeatureLevel.BASE,
+                FeatureLevel.NONE,
                 Optional.empty(),
                 Map.of(),
                 OutOfService.NONE,

@@ -95,8 +95,8 @@ public final class ClusterState implements ReplicatedState {
 
     private UsedOffsetsState usedOffsets = new UsedOffsetsState();
 
-    /** The feature level of the last {@link LevelRaised} record, or the base level if there is none. */
-    private FeatureLevel level = FeatureLevel.BASE;
+    /** The feature level of the last {@link LevelRaised} record, or {@link FeatureLevel#NONE}. */
+    private FeatureLevel level = FeatureLevel.NONE;
 
     /** Null until the first {@link SecretSet} record. Replaced when the cluster is forked or recovered. */
     private @Nullable ClusterSecret secret;
@@ -293,7 +293,7 @@ public final class ClusterState implements ReplicatedState {
         records.addAll(usedOffsets.records());
         leaders.forEach((k, l) -> records.add(new LeaderChanged(k.topic(), k.partition(), l.broker(), l.term())));
         records.add(new ProducerIdsTaken(nextProducerId));
-        if (level != FeatureLevel.BASE) {
+        if (!level.equals(FeatureLevel.NONE)) {
             records.add(new LevelRaised(level));
         }
         fenced.forEach(directory -> records.add(new ClusterRecord.DirectoryFenced(directory)));
@@ -340,7 +340,7 @@ public final class ClusterState implements ReplicatedState {
         usedOffsets = new UsedOffsetsState();
         security.clear();
         racks.clear();
-        level = FeatureLevel.BASE;
+        level = FeatureLevel.NONE;
         secret = null;
         nextProducerId = 0;
         lastNumber = 0;

@@ -7,19 +7,19 @@ import java.util.Optional;
 
 /** The kernel's metadata record kinds, each with its key in the log (type and version) and the feature level that it requires. */
 public enum RecordKind {
-    BROKER_REGISTERED(1, 1, FeatureLevel.BASE),
-    BROKER_REMOVED(2, 1, FeatureLevel.BASE),
-    TOPIC_CREATED(3, 1, FeatureLevel.BASE),
-    TOPIC_DELETED(4, 1, FeatureLevel.BASE),
-    REPLICAS_ASSIGNED(5, 1, FeatureLevel.BASE),
-    LEADER_CHANGED(6, 1, FeatureLevel.BASE),
-    PRODUCER_IDS_TAKEN(7, 1, FeatureLevel.BASE),
-    PARTITIONS_ADDED(8, 1, FeatureLevel.BASE),
-    TOPIC_CONFIGURED(9, 1, FeatureLevel.BASE),
-    REPLICAS_MOVED(10, 1, FeatureLevel.BASE),
+    BROKER_REGISTERED(1, 1, FeatureLevel.NONE),
+    BROKER_REMOVED(2, 1, FeatureLevel.NONE),
+    TOPIC_CREATED(3, 1, FeatureLevel.NONE),
+    TOPIC_DELETED(4, 1, FeatureLevel.NONE),
+    REPLICAS_ASSIGNED(5, 1, FeatureLevel.NONE),
+    LEADER_CHANGED(6, 1, FeatureLevel.NONE),
+    PRODUCER_IDS_TAKEN(7, 1, FeatureLevel.NONE),
+    PARTITIONS_ADDED(8, 1, FeatureLevel.NONE),
+    TOPIC_CONFIGURED(9, 1, FeatureLevel.NONE),
+    REPLICAS_MOVED(10, 1, FeatureLevel.NONE),
 
     /** Requires no level, because it introduces one: {@code LevelDecisions.raise} writes it only once all brokers support the new level. */
-    LEVEL_RAISED(11, 1, FeatureLevel.BASE),
+    LEVEL_RAISED(11, 1, FeatureLevel.NONE),
 
     SECRET_SET(12, 1, FeatureLevel.SECRET),
     GROUP_CONFIGURED(13, 1, FeatureLevel.GROUP_CONFIGS),
@@ -46,6 +46,8 @@ public enum RecordKind {
 
     private final byte type;
     private final byte version;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a record of one int
     private final FeatureLevel needs;
 
     RecordKind(int type, int version, FeatureLevel needs) {

@@ -113,7 +113,8 @@ final class SecurityCodec {
     static RecordKind write(QuotasChanged change, DataOutputStream out) throws IOException {
         writeOptional(change.entity().user(), out);
         writeOptional(change.entity().clientId(), out);
-        boolean isV2 = SecurityImage.levelOf(change.entity(), change.quotas().keySet()) != FeatureLevel.SECURITY;
+        boolean isV2 = !SecurityImage.levelOf(change.entity(), change.quotas().keySet())
+                .equals(FeatureLevel.SECURITY);
         if (isV2) {
             writeOptional(change.entity().ip(), out);
         }

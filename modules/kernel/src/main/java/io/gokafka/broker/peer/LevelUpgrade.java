@@ -46,14 +46,14 @@ public final class LevelUpgrade implements AutoCloseable {
 
     /** A single broker has nobody to poll, so it does not need to wait for the next pass. */
     private void wakeIfAlone(ClusterImage image) {
-        if (image.level() != FeatureLevel.NEWEST && image.brokers().size() == 1) {
+        if (!image.level().equals(FeatureLevel.NEWEST) && image.brokers().size() == 1) {
             worker.wake();
         }
     }
 
     private void pass() throws InterruptedException {
         ClusterImage image = metadata.image();
-        if (image.level() == FeatureLevel.NEWEST || image.brokers().isEmpty() || !metadata.isLeader()) {
+        if (image.level().equals(FeatureLevel.NEWEST) || image.brokers().isEmpty() || !metadata.isLeader()) {
             return;
         }
         LevelPoll poll = LevelPoll.take(self, holdsLevel, image, peers);

@@ -4,7 +4,6 @@ import io.gokafka.api.request.Feature;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** The feature level and Kafka feature versions as reported to clients: the range that this broker supports, and the version in use. */
 final class FeatureVersions {
@@ -20,14 +19,11 @@ final class FeatureVersions {
     }
 
     static List<Feature> at(FeatureLevel used) {
-        List<Feature> features = new ArrayList<>();
-        features.add(new Feature(Feature.LEVEL, 0, FeatureLevel.NEWEST.number(), used.number()));
-        Map<String, Integer> oldest = FeatureLevel.BASE.kafkaFeatures();
-        Map<String, Integer> now = used.kafkaFeatures();
-        FeatureLevel.NEWEST
-                .kafkaFeatures()
-                .forEach((name, newest) -> features.add(
-                        new Feature(name, oldest.getOrDefault(name, 0), newest, now.getOrDefault(name, 0))));
-        return features;
+        return new ArrayList<>(List.of(
+                new Feature(Feature.LEVEL, FeatureLevel.BASE.number(), FeatureLevel.NEWEST.number(), used.number()),
+                new Feature("group.version", 1, 1, 1),
+                new Feature("metadata.version", 25, 25, 25), // 4.0-IV3: the consumer group protocol is complete
+                new Feature("share.version", 0, 2, 2), // 2 includes dead letters
+                new Feature("transaction.version", 0, 2, 2)));
     }
 }

@@ -3,9 +3,6 @@ package io.gokafka.broker.state;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Controls what brokers may write to replicated logs. A cluster uses the highest level that all of its brokers support. The metadata leader
@@ -15,117 +12,51 @@ import java.util.TreeMap;
  * <p>A new record type or version declares the level that it needs ({@link StateRecord#needs}), and cannot be written until the cluster
  * reaches it ({@link StateMachine}). The meaning of a released level never changes; the next change gets a new level. All features of one
  * release share that release's new level.
+ *
+ * <p>After a release, give {@link #BASE} the released level's number and delete that level's constant. The compiler then lists the checks
+ * that are always true.
+ *
+ * @param number 0 or higher; a cluster with old data can be at any level below {@link #BASE}
  */
-public enum FeatureLevel {
-    /** Readable by all versions, including those that predate feature levels. */
-    BASE(
-            0,
-            Map.of(
-                    "metadata.version",
-                    25,
-                    "group.version",
-                    1)), // 25 is 4.0-IV3: the consumer group protocol is complete
-
-    /** The metadata stores the level itself, and a secret with which brokers authenticate each other. */
-    SECRET(1, Map.of()),
-
-    /** Topics can store settings that have no effect. Earlier versions do not open the partitions of a topic with an unknown setting. */
-    TOPIC_HINTS(2, Map.of()),
-
-    /** The metadata stores consumer group settings. */
-    GROUP_CONFIGS(3, Map.of()),
-
-    /** Adds transaction markers in partitions, pending transactional offsets in groups, and {@code __transaction_state}. */
-    TRANSACTIONS(4, Map.of("transaction.version", 2)),
-
-    /** The metadata stores users, ACLs and quotas. */
-    SECURITY(5, Map.of()),
-
-    /** The metadata stores broker racks. */
-    RACKS(6, Map.of()),
-
-    /** The metadata stores how each password was set, per-IP quotas and {@code controller_mutation_rate} quotas. */
-    ACCOUNTS(7, Map.of()),
-
-    /** The metadata stores rebalancing and throttle state, and tracks replaced disks and recoveries. */
-    OPERATIONS(8, Map.of()),
-
-    /** The metadata stores links and their topics, and the logs of those topics contain mirror markers. */
-    LINKS(9, Map.of()),
-
-    /** The schema registry, and topics that require a schema ID. */
-    SCHEMAS(10, Map.of()),
-
-    /** Share groups, dead letters and delayed delivery. Kafka's {@code share.version} 2 includes dead letters. */
-    QUEUES(11, Map.of("share.version", 2)),
-    /**
-     * The metadata stores broker settings, lowered delivery delays and dead-letter owners. A topic's cleanup policy may be empty. Consumer
-     * groups store topic IDs, and share groups count dropped and expired records.
-     */
-    BROKER_CONFIGS(12, Map.of()),
+public record FeatureLevel(int number) {
+    /** The level of metadata that has not recorded one. Records that declare it can be written at any time, even below {@link #BASE}. */
+    public static final FeatureLevel NONE = new FeatureLevel(0);
 
     /**
-     * Links mirror schemas, queues and group settings, and mark what they have mirrored. Schemas have GUIDs and metadata.
-     * {@code storage=rocksdb} creates a shared log.
+     * The level of the previous release, and the oldest that a broker serves at. Below it, features do not run and clients are rejected, so
+     * nothing has to check for it.
      */
-    STANDBY(13, Map.of()),
-    /** The metadata stores backup and restore state. */
-    BACKUPS(14, Map.of()),
-    /** Topics may use tiered storage, and their logs and snapshots contain object lists. */
-    TIERING(15, Map.of()),
-
-    /**
-     * The metadata stores the identity of its object store, and restore options. Backups list their objects in a tree, and may be partial.
-     */
-    STORES(16, Map.of()),
-
-    /** Topics can be protected from deletion, and the cluster can have a name. */
-    GUARDS(17, Map.of()),
-
-    /**
-     * With {@code consensus=jgroups-raft}, all brokers can restore, link, throttle and follow an unclean election. The metadata stores
-     * prefix limits and ACLs for groups, and queues can be ordered by key.
-     */
-    JGROUPS_RAFT(18, Map.of()),
-
-    /**
-     * Restored offsets are marked, so that a member that has left cannot overwrite them. A change of a queue's ordering keeps workers out
-     * across a coordinator failover.
-     */
-    RESTORED_OFFSETS(19, Map.of()),
+    public static final FeatureLevel BASE = new FeatureLevel(19);
 
     /**
      * The cluster remembers what was deleted, so that a restore reuses no offset, and neither a reused name nor a returning replica brings
      * anything back. Groups on a mirror wait for their positions, and schedules for their standby.
      */
-    REMOVALS(20, Map.of());
+    public static final FeatureLevel REMOVALS = new FeatureLevel(20);
 
     /** The highest level that this version supports. */
-    public static final FeatureLevel NEWEST = values()[values().length - 1];
+    public static final FeatureLevel NEWEST = REMOVALS;
 
-    /** The initial level of a cluster that several brokers bootstrap together. Every released version that can take part supports it. */
+    public static final FeatureLevel SECRET = new FeatureLevel(1);
+    public static final FeatureLevel TOPIC_HINTS = new FeatureLevel(2);
+    public static final FeatureLevel GROUP_CONFIGS = new FeatureLevel(3);
+    public static final FeatureLevel TRANSACTIONS = new FeatureLevel(4);
+    public static final FeatureLevel SECURITY = new FeatureLevel(5);
+    public static final FeatureLevel RACKS = new FeatureLevel(6);
+    public static final FeatureLevel ACCOUNTS = new FeatureLevel(7);
+    public static final FeatureLevel OPERATIONS = new FeatureLevel(8);
+    public static final FeatureLevel LINKS = new FeatureLevel(9);
+    public static final FeatureLevel SCHEMAS = new FeatureLevel(10);
+    public static final FeatureLevel QUEUES = new FeatureLevel(11);
+    public static final FeatureLevel BROKER_CONFIGS = new FeatureLevel(12);
+    public static final FeatureLevel STANDBY = new FeatureLevel(13);
+    public static final FeatureLevel BACKUPS = new FeatureLevel(14);
+    public static final FeatureLevel TIERING = new FeatureLevel(15);
+    public static final FeatureLevel STORES = new FeatureLevel(16);
+    public static final FeatureLevel GUARDS = new FeatureLevel(17);
+    public static final FeatureLevel JGROUPS_RAFT = new FeatureLevel(18);
+    public static final FeatureLevel RESTORED_OFFSETS = new FeatureLevel(19);
     public static final FeatureLevel FOUNDING = QUEUES;
-
-    private final int number;
-
-    @SuppressWarnings("ImmutableEnumChecker") // all are created with Map.of
-    private final Map<String, Integer> kafkaFeatures;
-
-    /**
-     * Defines a level.
-     *
-     * @param number the level number, starting at 0
-     * @param kafkaFeatures the Kafka feature versions that clients can rely on from this level onward
-     */
-    FeatureLevel(int number, Map<String, Integer> kafkaFeatures) {
-        this.number = number;
-        this.kafkaFeatures = kafkaFeatures;
-    }
-
-    /** The level number, starting at 0. */
-    public int number() {
-        return number;
-    }
 
     /** Whether data that needs the other level may be written at this one. */
     public boolean includes(FeatureLevel other) {
@@ -148,27 +79,23 @@ public enum FeatureLevel {
         }
     }
 
-    /** The Kafka features of a cluster at this level, with their versions. */
-    public Map<String, Integer> kafkaFeatures() {
-        Map<String, Integer> all = new TreeMap<>();
-        Arrays.stream(values()).filter(this::includes).forEach(level -> all.putAll(level.kafkaFeatures));
-        return all;
-    }
-
     /** Looks up the level that a cluster uses; throws {@link ConfigException} if this version does not support it. */
     public static FeatureLevel used(int number) {
-        return Arrays.stream(values())
-                .filter(level -> level.number == number)
-                .findFirst()
-                .orElseThrow(() -> new ConfigException("the cluster uses feature level " + number
-                        + ", but this version of gokafka only supports up to level " + NEWEST.number
-                        + ": run the same version as the other brokers"));
+        if (number < 0 || number > NEWEST.number) {
+            throw new ConfigException("the cluster uses feature level " + number
+                    + ", but this version of gokafka only supports up to level " + NEWEST.number
+                    + ": run the same version as the other brokers");
+        }
+        return new FeatureLevel(number);
     }
 
     /** The highest level supported by both this broker and another, given the other broker's newest level. */
     public static FeatureLevel common(int newestOfOther) {
-        return Arrays.stream(values())
-                .filter(level -> level.number <= newestOfOther)
-                .reduce(BASE, (_, higher) -> higher);
+        return new FeatureLevel(Math.clamp(newestOfOther, 0, NEWEST.number));
+    }
+
+    @Override
+    public String toString() {
+        return Integer.toString(number);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param needs the lowest feature level at which all brokers can read the record
  */
 public record StateRecord(byte[] key, byte @Nullable [] value, FeatureLevel needs) {
-    /** Creates a record that all versions can read. */
+    /** Creates a record that needs no more than {@link FeatureLevel#BASE}. */
     public StateRecord(byte[] key, byte @Nullable [] value) {
         this(key, value, FeatureLevel.BASE);
     }

@@ -10,6 +10,7 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.api.request.Acks;
 import io.gokafka.api.request.BrokerProof;
 import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
@@ -155,7 +156,7 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** With a consensus that declares these limits. */
     public BrokerWorld(ConsensusLimits limits) {
-        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits, _ -> List.of(), false);
+        this(new MemoryDisk().open(), FreeSpace.ALWAYS, limits, _ -> List.of(), false, FeatureLevel.BASE);
     }
 
     /** With features, which are made from a monotonic clock that {@link #passForGroups} sets ahead. */
@@ -165,12 +166,17 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** With features, on a storage. */
     public BrokerWorld(Storage storage, FreeSpace freeSpace, Function<LongSupplier, List<BrokerFeature>> wanted) {
-        this(storage, freeSpace, ALL_ABILITIES, wanted, false);
+        this(storage, freeSpace, ALL_ABILITIES, wanted, false, FeatureLevel.BASE);
     }
 
     /** A broker whose partition host works only inside {@link #settle}, {@link #until}, {@link #result} and the methods that create topics. */
     public static BrokerWorld stepped(Storage storage, FreeSpace freeSpace) {
-        return new BrokerWorld(storage, freeSpace, ALL_ABILITIES, _ -> List.of(), true);
+        return new BrokerWorld(storage, freeSpace, ALL_ABILITIES, _ -> List.of(), true, FeatureLevel.BASE);
+    }
+
+    /** A stepped broker whose cluster is at this level instead of {@link FeatureLevel#BASE}. */
+    public static BrokerWorld atLevel(FeatureLevel level) {
+        return new BrokerWorld(new MemoryDisk().open(), FreeSpace.ALWAYS, ALL_ABILITIES, _ -> List.of(), true, level);
     }
 
     /** The same, in memory. */
@@ -183,7 +189,8 @@ public final class BrokerWorld implements AutoCloseable {
             FreeSpace freeSpace,
             ConsensusLimits limits,
             Function<LongSupplier, List<BrokerFeature>> wanted,
-            boolean isStepped) {
+            boolean isStepped,
+            FeatureLevel level) {
         this.driver = isStepped ? stepper : Loop.Driver.THREADS;
         this.freeSpace = freeSpace;
         slices = new CountingStorage(storage);
@@ -197,8 +204,10 @@ public final class BrokerWorld implements AutoCloseable {
         Peers peers = new Peers("grpc", new Unreachable(), metadata::image);
         Await.until("the metadata has a leader", metadata::isLeader);
         Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", 1));
-        metadata.heardOf(
-                Await.result(metadata.join(new JoinCluster(SELF, UUID.randomUUID(), endpoints, Optional.empty()))));
+        List<DescribeFounding.Founder> alone =
+                List.of(new DescribeFounding.Founder(SELF, UUID.randomUUID(), endpoints));
+        Await.result(metadata.found(alone, level));
+        metadata.heardOf(Await.result(metadata.confirmedIndex()));
         ClusterDirectory directory = new ClusterDirectory(SELF, "cluster", metadata, hosted, consensus);
         kernel = KernelServices.of(
                 "test",
@@ -310,7 +319,14 @@ public final class BrokerWorld implements AutoCloseable {
         }
         int port = metadata.image().brokers().size() + 1;
         Map<String, HostPort> endpoints = Map.of(BrokerInfo.RAFT, new HostPort("127.0.0.1", port));
-        Await.result(metadata.join(new JoinCluster(other, UUID.randomUUID(), endpoints, Optional.empty())));
+        Await.result(metadata.join(new JoinCluster(
+                other,
+                UUID.randomUUID(),
+                endpoints,
+                Optional.empty(),
+                FeatureLevel.NEWEST.number(),
+                Optional.empty(),
+                Optional.empty())));
         consensus.setReachable(Set.of(SELF, other));
     }
 

@@ -80,7 +80,7 @@ final class OldVersionsTest {
         RECORDS.forEach((record, bytes) -> {
             StateRecord written = ClusterRecordCodec.encode(record);
             assertEquals(bytes, text(written));
-            assertEquals(FeatureLevel.BASE, written.needs());
+            assertEquals(FeatureLevel.NONE, written.needs());
         });
     }
 
@@ -92,7 +92,7 @@ final class OldVersionsTest {
                 .sorted()
                 .toList();
         List<String> written = Arrays.stream(RecordKind.values())
-                .filter(kind -> kind.needs() == FeatureLevel.BASE && kind != RecordKind.LEVEL_RAISED)
+                .filter(kind -> kind.needs().equals(FeatureLevel.NONE) && kind != RecordKind.LEVEL_RAISED)
                 .map(kind -> HexFormat.of().formatHex(kind.key()))
                 .sorted()
                 .toList();
@@ -104,7 +104,7 @@ final class OldVersionsTest {
         byte[] old = HexFormat.of().parseHex(SNAPSHOT);
         ClusterState state = new ClusterState();
         state.restore(old);
-        assertEquals(FeatureLevel.BASE, state.level());
+        assertEquals(FeatureLevel.NONE, state.level());
         assertEquals(ids("a"), state.view().topic("t").orElseThrow().replicas(0));
         assertEquals(1000, state.view().nextProducerId());
         assertArrayEquals(old, state.image());

@@ -84,7 +84,7 @@ final class LevelUpgradeTest {
     }
 
     private void awaitRaised() {
-        Await.until("the level is raised", () -> world.metadata.image().level() == FeatureLevel.NEWEST);
+        Await.until("the level is raised", () -> world.metadata.image().level().equals(FeatureLevel.NEWEST));
     }
 
     /** The second question comes after all that followed from the first answer. */
@@ -92,7 +92,7 @@ final class LevelUpgradeTest {
         other = answer;
         int before = asked.get();
         Await.until("it was asked twice", () -> asked.get() > before + 2);
-        assertEquals(FeatureLevel.BASE, world.metadata.image().level());
+        assertEquals(FeatureLevel.NONE, world.metadata.image().level());
     }
 
     @Test

@@ -9,10 +9,9 @@ import org.junit.jupiter.api.Test;
 
 final class FeatureLevelTest {
     @Test
-    void levelsAreCountedWithoutGaps() {
-        int next = 0;
-        for (FeatureLevel level : FeatureLevel.values()) {
-            assertEquals(level, FeatureLevel.used(next++));
+    void everyLevelOfOldDataCanBeReplayed() {
+        for (int number = 0; number <= FeatureLevel.NEWEST.number(); number++) {
+            assertEquals(number, FeatureLevel.used(number).number());
         }
     }
 
@@ -25,15 +24,7 @@ final class FeatureLevelTest {
 
     @Test
     void brokersOfDifferentVersionsHaveTheLowerLevelInCommon() {
-        assertEquals(FeatureLevel.BASE, FeatureLevel.common(0));
+        assertEquals(FeatureLevel.NONE, FeatureLevel.common(0));
         assertEquals(FeatureLevel.NEWEST, FeatureLevel.common(FeatureLevel.NEWEST.number() + 7));
-    }
-
-    @Test
-    void featuresOfKafkaAreNotLostAtALaterLevel() {
-        assertTrue(FeatureLevel.NEWEST
-                .kafkaFeatures()
-                .keySet()
-                .containsAll(FeatureLevel.BASE.kafkaFeatures().keySet()));
     }
 }

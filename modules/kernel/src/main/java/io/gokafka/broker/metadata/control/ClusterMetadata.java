@@ -258,7 +258,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     @Override
     public void requireUpgradedConsensus(String what) {
-        image().level().require(FeatureLevel.BASE, what + " with consensus=" + consensusName);
+        image().level().require(FeatureLevel.NONE, what + " with consensus=" + consensusName);
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class LevelDecisions {
      * A new cluster starts with a record that sets the newest level. Features use that order to tell a new cluster from an upgraded one.
      */
     static List<ClusterRecord> ofNewCluster(ClusterState state, JoinCluster first) {
-        boolean isNew = state.nextNumber() == 1 && state.level() == FeatureLevel.BASE;
+        boolean isNew = state.nextNumber() == 1 && state.level().equals(FeatureLevel.NONE);
         return isNew && first.featureLevel() >= FeatureLevel.NEWEST.number()
                 ? List.of(new LevelRaised(FeatureLevel.NEWEST))
                 : List.of();

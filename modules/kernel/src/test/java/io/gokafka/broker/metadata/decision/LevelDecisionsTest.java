@@ -41,7 +41,7 @@ final class LevelDecisionsTest {
         assertEquals(NEWEST, state.level());
         assertTrue(LevelDecisions.raise(state, NEWEST, members).records().isEmpty(), "it is raised already");
         assertTrue(
-                LevelDecisions.raise(state, FeatureLevel.BASE, members)
+                LevelDecisions.raise(state, FeatureLevel.NONE, members)
                         .records()
                         .isEmpty(),
                 "there is no way back");

@@ -46,7 +46,8 @@ class SecurityDecisionsTest {
             cluster.set("new", SHA_512);
             assertEquals(List.of(SHA_512), mechanisms(cluster));
             assertEquals(
-                    level == FeatureLevel.NEWEST, cluster.password().change().isPresent());
+                    level.equals(FeatureLevel.NEWEST),
+                    cluster.password().change().isPresent());
         }
     }
 

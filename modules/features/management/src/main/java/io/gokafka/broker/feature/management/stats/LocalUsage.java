@@ -140,7 +140,7 @@ public final class LocalUsage {
                         + broker + "."));
         heldLevel
                 .get()
-                .filter(level -> level != FeatureLevel.NEWEST)
+                .filter(level -> !level.equals(FeatureLevel.NEWEST))
                 .ifPresent(level -> warnings.add("It is holding the feature level at " + level.number()
                         + ", so newer features are disabled. Finish the upgrade with 'gokafka brokers raise-level'."));
         warnings.addAll(otherWarnings.get());
