@@ -1,7 +1,7 @@
 package io.gokafka.api;
 
 /**
- * The name of a broker, such as {@code node1}. Chosen by its operator, and unique in its cluster.
+ * The name of a broker, such as {@code node1}. The operator chooses it, and it is unique within the cluster.
  *
  * @param value 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}, beginning with a letter or digit
  */

@@ -29,7 +29,7 @@ public enum DeferredWakeUps {
         private boolean isDeferring;
     }
 
-    @SuppressWarnings("ImmutableEnumChecker") // no thread sees the state of another thread
+    @SuppressWarnings("ImmutableEnumChecker") // No thread sees another thread's state.
     private final ThreadLocal<OfThread> state = ThreadLocal.withInitial(OfThread::new);
 
     /** Starts deferring this kind of wake-up. The caller must call {@link #end} in a {@code finally} block. */

@@ -4,9 +4,9 @@ package io.gokafka.api;
 final class Names {
     private Names() {}
 
-    /** Whether a name consists of 1 to {@code longest} of the characters {@code A-Z a-z 0-9 . _ -}. */
-    static boolean isPlain(String name, int longest) {
-        if (name.isEmpty() || name.length() > longest) {
+    /** Whether a name consists of 1 to {@code maxLength} of the characters {@code A-Z a-z 0-9 . _ -}. */
+    static boolean isPlain(String name, int maxLength) {
+        if (name.isEmpty() || name.length() > maxLength) {
             return false;
         }
         for (int i = 0; i < name.length(); i++) {

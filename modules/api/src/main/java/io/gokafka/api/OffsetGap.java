@@ -3,13 +3,16 @@ package io.gokafka.api;
 import java.util.List;
 
 /**
- * Offsets that a restore has skipped, because the topic that it replaced had used them. They hold no records.
+ * A range of offsets that a restore skipped because the topic it replaced had already used them. They hold no records.
  *
  * @param from the first offset of the gap
  * @param to the offset after the gap; equal to {@code from} if nothing was skipped
  */
 public record OffsetGap(long from, long to) {
-    /** How many offsets from {@code start} up to, but excluding, {@code end} are in none of these disjoint gaps; 0 or more. */
+    /**
+     * Counts the offsets from {@code start} (inclusive) to {@code end} (exclusive) that lie outside the gaps, which must be disjoint. Never
+     * negative.
+     */
     public static long countOutside(List<OffsetGap> gaps, long start, long end) {
         long count = Math.max(0, end - start);
         for (OffsetGap gap : gaps) {

@@ -21,7 +21,7 @@ public final class TopicNames {
     private static final Set<String> INTERNAL =
             Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE, "__cluster", "__cluster_metadata");
 
-    /** Earlier versions let clients create topics with these names. */
+    /** Stored data may hold ordinary topics with these names, created before the names were reserved. */
     private static final Set<String> RESERVED_LATER = Set.of("__schemas");
 
     private TopicNames() {}
@@ -31,7 +31,7 @@ public final class TopicNames {
         return INTERNAL.contains(name) || RESERVED_LATER.contains(name);
     }
 
-    /** Whether an internal name may belong to an ordinary topic that a client created under an earlier version. */
+    /** Whether an internal name may belong to an ordinary topic that was created before the name was reserved. */
     public static boolean wasReservedLater(String name) {
         return RESERVED_LATER.contains(name);
     }

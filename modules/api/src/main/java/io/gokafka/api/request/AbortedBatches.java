@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells which batches a reader leaves out of what it got with {@link Isolation#READ_COMMITTED}: those of transactions that were aborted.
+ * Identifies the batches of aborted transactions, which a consumer must skip under {@link Isolation#READ_COMMITTED}.
  *
- * <p>For the batches of one answer, in their order, and for one thread.
+ * <p>Use one instance per fetch response, and pass it the batches in order. Not thread-safe.
  */
 public final class AbortedBatches {
-    /** By their first offsets. */
+    /** Sorted by first offset. */
     private final List<AbortedTransaction> aborted;
 
-    /** The first that no batch has reached. */
+    /** The index of the first aborted transaction that no batch has reached yet. */
     private int next;
 
-    /** Producers whose aborted transaction has begun, and has not ended yet. */
+    /** Producers with an aborted transaction in progress at the current position. */
     private final Set<Long> producers = new HashSet<>();
 
-    /** Among the batches that came with these transactions. */
+    /** Creates a filter from the aborted transactions that came with the batches. */
     public AbortedBatches(List<AbortedTransaction> aborted) {
         this.aborted = aborted.size() < 2
                 ? aborted
@@ -32,9 +32,9 @@ public final class AbortedBatches {
     }
 
     /**
-     * Whether the next batch is to be left out. Control batches are not.
+     * Whether to skip this batch, which must be the next one. False for control batches.
      *
-     * @throws io.gokafka.api.record.InvalidBatchException when it is a control batch that is malformed
+     * @throws io.gokafka.api.record.InvalidBatchException if it is a malformed control batch
      */
     public boolean contains(RecordBatch batch) {
         if (next == aborted.size() && producers.isEmpty()) {

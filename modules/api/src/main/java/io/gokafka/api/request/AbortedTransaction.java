@@ -1,10 +1,10 @@
 package io.gokafka.api.request;
 
 /**
- * A transaction that was aborted, in one partition. A reader passes over the producer's transactional batches from the first offset on, up to
- * the marker that ends the transaction.
+ * An aborted transaction in one partition. A consumer skips the producer's transactional batches from the first offset up to the abort
+ * marker.
  *
- * @param producerId its producer
+ * @param producerId the transaction's producer
  * @param firstOffset the offset of its first record in the partition
  */
 public record AbortedTransaction(long producerId, long firstOffset) {}

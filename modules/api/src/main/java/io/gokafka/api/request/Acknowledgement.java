@@ -8,11 +8,11 @@ import java.util.List;
  * @param firstOffset the first offset
  * @param lastOffset the last offset, inclusive
  * @param types one type for all offsets, or one type for each offset
- * @param unseen gives back records that have not reached the program: they are available at once, and their delivery does not count. There
- *     are no types then, so brokers of earlier versions refuse the acknowledgement with {@code INVALID_REQUEST}
+ * @param unseen whether this returns records that never reached the application. They become available immediately, their delivery does not
+ *     count, and {@code types} is empty
  */
 public record Acknowledgement(long firstOffset, long lastOffset, List<AcknowledgeType> types, boolean unseen) {
-    /** Of records that the program has seen. */
+    /** Acknowledges records that the application has seen. */
     public Acknowledgement(long firstOffset, long lastOffset, List<AcknowledgeType> types) {
         this(firstOffset, lastOffset, types, false);
     }
@@ -21,7 +21,7 @@ public record Acknowledgement(long firstOffset, long lastOffset, List<Acknowledg
         types = List.copyOf(types);
     }
 
-    /** The same type for all offsets. */
+    /** Acknowledges all offsets with the same type. */
     public Acknowledgement(long firstOffset, long lastOffset, AcknowledgeType type) {
         this(firstOffset, lastOffset, List.of(type));
     }

@@ -1,11 +1,11 @@
 package io.gokafka.api.request;
 
-/** When a produce request is answered. */
+/** When the broker acknowledges a produce request. */
 public enum Acks {
-    /** At once, before anything is stored; the answer has no offset, and records may be lost. */
+    /** Immediately, before anything is stored. The response has no offset, and records may be lost. */
     NONE,
-    /** When the leader has it in its log: it may be lost if the leader is. */
+    /** Once the batch is in the leader's log. It may be lost if the leader fails. */
     LEADER,
-    /** When a majority of the replicas has it, durable: it is not lost while a majority survives. The default. */
+    /** Once the batch is durable on a majority of replicas, so it survives as long as a majority does. This is the default. */
     ALL
 }

@@ -5,10 +5,10 @@ import io.gokafka.api.security.AclFilter;
 import java.util.List;
 
 /**
- * Removes ACLs, then adds ACLs. All changes are made, or none. Fails with {@code SECURITY_DISABLED} where security is off.
+ * Removes some ACLs and then adds others. The changes are applied atomically. Fails with {@code SECURITY_DISABLED} if security is disabled.
  *
- * @param add rules to add; one that is there already is no error
- * @param remove selects the rules to remove
+ * @param add the ACLs to add; adding an existing one is not an error
+ * @param remove filters that select the ACLs to remove
  */
 public record AlterAcls(List<Acl> add, List<AclFilter> remove) implements Request<AlterAcls.Result> {
     public AlterAcls {
@@ -22,9 +22,9 @@ public record AlterAcls(List<Acl> add, List<AclFilter> remove) implements Reques
     }
 
     /**
-     * The change is durable. Other brokers follow it within moments.
+     * The change is durable, and reaches the other brokers within moments.
      *
-     * @param removed the rules that were removed
+     * @param removed the ACLs that were removed
      */
     public record Result(List<Acl> removed) implements Response {
         public Result {

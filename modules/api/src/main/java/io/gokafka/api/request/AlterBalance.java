@@ -1,7 +1,8 @@
 package io.gokafka.api.request;
 
 /**
- * Starts or pauses balance and repair for the whole cluster. The cluster's metadata stores the choice. Moves in progress go on.
+ * Starts or pauses automatic balancing and repair for the whole cluster. The setting is stored in the cluster metadata, and moves in
+ * progress continue.
  *
  * @param pause true to pause, false to start
  */
@@ -11,6 +12,6 @@ public record AlterBalance(boolean pause) implements Request<AlterBalance.Result
         return new Destination.AnyBroker();
     }
 
-    /** The choice is stored. */
+    /** The change has been committed. */
     public record Result() implements Response {}
 }

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes settings of running brokers (KIP-226): the defaults of topics, and limits. All changes are made, or none. The changes are
- * committed to the metadata before the answer, and take effect within seconds.
+ * Changes topic defaults and limits on running brokers (KIP-226). The changes are committed atomically before the response, and take effect
+ * within seconds.
  *
- * <p>Fails with {@code INVALID_REQUEST} for a name that {@link DescribeBrokerConfig} does not list, with {@code INVALID_CONFIG} for a wrong
- * value, with {@code UNKNOWN_BROKER}, and with {@code UNSUPPORTED} below feature level 12.
+ * <p>Fails with {@code INVALID_REQUEST} for a name that {@link DescribeBrokerConfig} does not list, with {@code INVALID_CONFIG} for an
+ * invalid value, or with {@code UNKNOWN_BROKER}.
  *
- * @param broker empty for the whole cluster; a broker's own value overrides the cluster's value
- * @param changes by Kafka's names, such as {@code log.retention.ms}
- * @param replace whether every value that is not among the changes is removed
- * @param validateOnly only say whether it could be done
+ * @param broker empty for the whole cluster; a per-broker value overrides the cluster's
+ * @param changes the changes, using Kafka's names such as {@code log.retention.ms}
+ * @param replace whether to remove every value that is not among the changes
+ * @param validateOnly whether to validate the request without applying it
  */
 public record AlterBrokerConfig(
         Optional<BrokerId> broker, List<AlterTopicConfig.Change> changes, boolean replace, boolean validateOnly)
@@ -28,6 +28,6 @@ public record AlterBrokerConfig(
         return new Destination.AnyBroker();
     }
 
-    /** The settings are changed, or could be. */
+    /** The changes were applied, or passed validation. */
     public record Result() implements Response {}
 }

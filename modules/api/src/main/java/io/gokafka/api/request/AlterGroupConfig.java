@@ -3,13 +3,12 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Changes settings of a consumer group, which need not exist yet. All changes are made, or none. Fails with {@code UNSUPPORTED} while a
- * broker of the cluster is of a version that does not know such settings.
+ * Changes the settings of a consumer group, which need not exist yet. The changes are applied atomically.
  *
  * @param group the group's name
- * @param changes what to change
- * @param replace whether every setting that is not among the changes goes back to its default
- * @param validateOnly only say whether it could be done
+ * @param changes the changes to apply
+ * @param replace whether to reset every setting that is not among the changes to its default
+ * @param validateOnly whether to validate the request without applying it
  */
 public record AlterGroupConfig(
         String group, List<AlterTopicConfig.Change> changes, boolean replace, boolean validateOnly)
@@ -23,6 +22,6 @@ public record AlterGroupConfig(
         return new Destination.AnyBroker();
     }
 
-    /** They are changed, or could be. */
+    /** The changes were applied, or passed validation. */
     public record Result() implements Response {}
 }

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Changes a link; what is empty stays as it is. Fails with {@code UNKNOWN_LINK}.
+ * Changes a link. Empty components are left unchanged. Fails with {@code UNKNOWN_LINK}.
  *
- * @param source other addresses or credentials of the same source cluster. They are tried first
- * @param scope what is copied from now on. Topics that are copies already go on being copied
- * @param bytesPerSecond the most that the link reads from the source; 0 for no limit
+ * @param source new addresses or credentials for the same source cluster, which are tested first
+ * @param scope what to mirror from now on; existing mirror topics continue to be mirrored
+ * @param bytesPerSecond the maximum rate at which the link reads from the source; 0 for no limit
  */
 public record AlterLink(
         String name, Optional<SourceContact> source, Optional<LinkScope> scope, OptionalLong bytesPerSecond)
@@ -18,6 +18,6 @@ public record AlterLink(
         return new Destination.AnyBroker();
     }
 
-    /** The change is stored. */
+    /** The change has been committed. */
     public record Result() implements Response {}
 }

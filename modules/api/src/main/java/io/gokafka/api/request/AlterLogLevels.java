@@ -3,11 +3,12 @@ package io.gokafka.api.request;
 import java.util.Map;
 
 /**
- * Changes what the broker that answers logs, until its next start. All changes are made, or none.
+ * Changes the responding broker's log levels until it restarts. The changes are applied atomically.
  *
- * @param levels by logger: {@code root}, or a package or class below {@code io.gokafka} or {@code org.jgroups}. A level is {@code error},
- *     {@code warn}, {@code info}, {@code debug} or {@code trace}; {@code default} takes a change back. With none, it only asks
- * @param validateOnly only say whether it could be done
+ * @param levels the new levels, keyed by logger: {@code root}, or a package or class under {@code io.gokafka} or {@code org.jgroups}. A
+ *     level is {@code error}, {@code warn}, {@code info}, {@code debug} or {@code trace}, and {@code default} undoes a change. An empty map
+ *     only queries the levels
+ * @param validateOnly whether to validate the request without applying it
  */
 public record AlterLogLevels(Map<String, String> levels, boolean validateOnly)
         implements Request<AlterLogLevels.Result> {
@@ -20,7 +21,7 @@ public record AlterLogLevels(Map<String, String> levels, boolean validateOnly)
         return new Destination.ChosenBroker();
     }
 
-    /** The levels afterwards: of {@code root}, of gokafka's packages, and of all loggers that were changed. */
+    /** The resulting levels of {@code root}, gokafka's packages and every logger that was changed. */
     public record Result(Map<String, String> levels) implements Response {
         public Result {
             levels = Copies.of(levels);

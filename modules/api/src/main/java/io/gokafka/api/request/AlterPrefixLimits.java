@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Changes the limits of one prefix of topics. All changes are made, or none. The change is durable when it is answered. No topic is changed, and no
- * record is deleted, even if the topics are beyond the new limits.
+ * Changes the limits of one topic prefix. The changes are atomic, and durable once the response arrives. No topic is changed and no record
+ * is deleted, even if the topics exceed the new limits.
  *
- * <p>Needs the right {@code ALTER} on the cluster. Fails with {@link ErrorCode#INVALID_REQUEST} for a wrong prefix or value, and with {@link
- * ErrorCode#UNSUPPORTED} while a broker has an earlier version.
+ * <p>Requires {@code ALTER} permission on the cluster. Fails with {@link ErrorCode#INVALID_REQUEST} for an invalid prefix or value.
  *
- * @param prefix how the topics' names begin, such as {@code shop.}; empty for all topics. A topic is under the limits of each prefix of its name
- * @param set new limits; other limits stay
- * @param remove limits to take away
- * @param validateOnly only say whether it could be done
+ * @param prefix the topic name prefix, such as {@code shop.}; empty for all topics. A topic is subject to the limits of every prefix of its
+ *     name
+ * @param set the limits to set; others are left unchanged
+ * @param remove the limits to remove
+ * @param validateOnly whether to validate the request without applying it
  */
 public record AlterPrefixLimits(
         String prefix, Map<PrefixLimit, Long> set, List<PrefixLimit> remove, boolean validateOnly)
@@ -28,6 +28,6 @@ public record AlterPrefixLimits(
         return new Destination.AnyBroker();
     }
 
-    /** The limits are changed, or could be. */
+    /** The changes were applied, or passed validation. */
     public record Result() implements Response {}
 }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Changes the quotas of one entity. All changes are made, or none.
+ * Changes the quotas of one entity. The changes are applied atomically.
  *
- * @param entity whom they are for
- * @param set new limits, each more than 0
- * @param remove limits to take away
- * @param validateOnly only say whether it could be done
+ * @param entity the entity that the quotas apply to
+ * @param set the limits to set, each greater than 0
+ * @param remove the limits to remove
+ * @param validateOnly whether to validate the request without applying it
  */
 public record AlterQuotas(QuotaEntity entity, Map<QuotaType, Double> set, List<QuotaType> remove, boolean validateOnly)
         implements Request<AlterQuotas.Result> {
@@ -25,6 +25,6 @@ public record AlterQuotas(QuotaEntity entity, Map<QuotaType, Double> set, List<Q
         return new Destination.AnyBroker();
     }
 
-    /** They are changed, or could be. */
+    /** The changes were applied, or passed validation. */
     public record Result() implements Response {}
 }

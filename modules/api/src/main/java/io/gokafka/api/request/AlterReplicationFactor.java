@@ -3,12 +3,12 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Gives each partition of a topic the same number of replicas. The cluster chooses the brokers, and begins all moves or none. Answered when
- * that is decided; {@link ListReassignments} tells what is still under way. Fails with {@code INVALID_REPLICATION_FACTOR} when too few brokers
- * are up.
+ * Sets the replication factor of every partition of a topic. The cluster chooses the brokers and starts either all of the moves or none.
+ * The response does not wait for them to finish; {@link ListReassignments} shows which are still in progress. Fails with {@code
+ * INVALID_REPLICATION_FACTOR} if too few brokers are up.
  *
  * @param replicationFactor 1 or more
- * @param validateOnly only say what would be moved
+ * @param validateOnly whether to return the planned moves without starting them
  */
 public record AlterReplicationFactor(String topic, int replicationFactor, boolean validateOnly)
         implements Request<AlterReplicationFactor.Result> {
@@ -17,7 +17,7 @@ public record AlterReplicationFactor(String topic, int replicationFactor, boolea
         return new Destination.AnyBroker();
     }
 
-    /** The moves that have begun, or would. Partitions that stay as they are do not appear. */
+    /** The moves that were started, or would be. Unchanged partitions are omitted. */
     public record Result(List<PlannedMove> moves) implements Response {
         public Result {
             moves = List.copyOf(moves);

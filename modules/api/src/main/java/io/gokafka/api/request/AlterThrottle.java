@@ -5,19 +5,21 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Changes how fast brokers copy partitions to new replicas. The change applies to copies in progress, and outlasts restarts. Fails with {@code
- * UNSUPPORTED} while a broker of the cluster is of a version without throttles.
+ * Changes the rate at which brokers copy partitions to new replicas. The change also applies to moves in progress, and survives restarts.
  *
- * <p>A rate is in bytes a second, 0 or more; {@link Long#MAX_VALUE} is no limit. {@link #REMOVE} removes a rate, and an empty rate stays as it is.
+ * <p>Rates are in bytes per second, 0 or more, with {@link Long#MAX_VALUE} for no limit. {@link #REMOVE} removes a rate, and an empty one
+ * is left unchanged.
  *
- * @param broker whose rates; empty for the cluster's, which apply to the brokers without their own
- * @param send for all copies that a broker sends, Kafka's {@code leader.replication.throttled.rate}
- * @param receive for all copies that a broker receives, Kafka's {@code follower.replication.throttled.rate}
- * @param validateOnly only say whether it could be done
+ * @param broker the broker to throttle; empty for the cluster-wide rates, which apply to brokers without their own
+ * @param send the total rate at which a broker sends, Kafka's {@code leader.replication.throttled.rate}
+ * @param receive the total rate at which a broker receives, Kafka's {@code follower.replication.throttled.rate}
+ * @param validateOnly whether to validate the request without applying it
  */
 public record AlterThrottle(Optional<BrokerId> broker, OptionalLong send, OptionalLong receive, boolean validateOnly)
         implements Request<AlterThrottle.Result> {
-    /** In the place of a rate: a broker goes back to the cluster's rate, and the cluster to the setting {@code move-rate}. */
+    /**
+     * Passed instead of a rate to remove it. A broker falls back to the cluster's rate, and the cluster to the {@code move-rate} setting.
+     */
     public static final long REMOVE = -1;
 
     @Override
@@ -25,6 +27,6 @@ public record AlterThrottle(Optional<BrokerId> broker, OptionalLong send, Option
         return new Destination.AnyBroker();
     }
 
-    /** The rates are changed, or could be. */
+    /** The changes were applied, or passed validation. */
     public record Result() implements Response {}
 }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes settings of a topic; they take effect within seconds on all replicas. All changes are made, or none.
+ * Changes a topic's settings atomically. They take effect on all replicas within seconds.
  *
  * @param topic the topic
- * @param changes what to change
- * @param replace whether every setting that is not among the changes goes back to its default
- * @param validateOnly only say whether it could be done
+ * @param changes the changes to apply
+ * @param replace whether to reset every setting that is not among the changes to its default
+ * @param validateOnly whether to validate the request without applying it
  */
 public record AlterTopicConfig(String topic, List<Change> changes, boolean replace, boolean validateOnly)
         implements Request<AlterTopicConfig.Result> {
@@ -25,23 +25,23 @@ public record AlterTopicConfig(String topic, List<Change> changes, boolean repla
     /** What to do with a setting. */
     public enum Operation {
         SET,
-        /** Back to the default. */
+        /** Resets the setting to its default. */
         DELETE,
-        /** Adds to a list. */
+        /** Adds to a list-valued setting. */
         APPEND,
-        /** Takes out of a list. */
+        /** Removes from a list-valued setting. */
         SUBTRACT
     }
 
     /**
-     * A change.
+     * A change to one setting.
      *
-     * @param name the setting
+     * @param name the setting's name
      * @param operation what to do with it
-     * @param value with what; empty for {@link Operation#DELETE}
+     * @param value the operand; empty for {@link Operation#DELETE}
      */
     public record Change(String name, Operation operation, Optional<String> value) {}
 
-    /** They are changed, or could be. */
+    /** The changes were applied, or passed validation. */
     public record Result() implements Response {}
 }

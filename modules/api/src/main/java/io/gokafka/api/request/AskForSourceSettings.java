@@ -5,9 +5,9 @@ import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
- * Brokers among themselves: asks a broker to send {@link ShareSourceSettings} to the sender's registered address.
+ * Asks a broker to send {@link ShareSourceSettings} to the sender's registered address. Inter-broker only.
  *
- * @param id the name of the settings in the link's record
+ * @param id identifies the settings in the link's metadata record
  * @param broker the sender
  */
 @Internal
@@ -17,6 +17,6 @@ public record AskForSourceSettings(UUID id, BrokerId broker) implements Request<
         return new Destination.ChosenBroker();
     }
 
-    /** The settings were sent, or the broker lacks them too. */
+    /** The settings were sent, or this broker does not have them either. */
     public record Result() implements Response {}
 }

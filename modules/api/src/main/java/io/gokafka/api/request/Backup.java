@@ -3,16 +3,16 @@ package io.gokafka.api.request;
 /**
  * A backup in an object store.
  *
- * @param id a number that rises with each backup, and the time
- * @param time the moment that the backup shows, in milliseconds since 1970
- * @param topics how many topics the backup has
- * @param bytes the size of all records of the backup
- * @param uploadedBytes the part of those bytes that no earlier backup had
- * @param hold for how many milliseconds the commits of transactions were held back
- * @param isPartial whether the backup lacks a topic, some records or some state that the cluster had
+ * @param id an increasing sequence number followed by the time
+ * @param time the point in time that the backup captures, in milliseconds since the epoch
+ * @param topics the number of topics in the backup
+ * @param bytes the total size of its records
+ * @param uploadedBytes how many of those bytes were not in any earlier backup
+ * @param hold how long transaction commits were paused, in milliseconds
+ * @param isPartial whether a topic, some records or some of the cluster's state is missing from the backup
  */
 public record Backup(String id, long time, int topics, long bytes, long uploadedBytes, long hold, boolean isPartial) {
-    /** A whole backup. */
+    /** Describes a complete backup. */
     public Backup(String id, long time, int topics, long bytes, long uploadedBytes, long hold) {
         this(id, time, topics, bytes, uploadedBytes, hold, false);
     }

@@ -5,12 +5,12 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * By what a broker tells that another broker of its cluster asks, and no client. Only a transport that brokers use among themselves carries
- * it; it is never shown. Comparing two takes the same time wherever they differ. Immutable.
+ * A secret which proves that a request comes from another broker of the cluster rather than from a client. Only inter-broker transports
+ * carry it, and it is never displayed. Comparison takes constant time. Immutable.
  */
 @Internal
 public final class BrokerProof {
-    /** What a client has: no proof. */
+    /** The absence of a proof, which is what clients have. */
     public static final BrokerProof NONE = new BrokerProof(new byte[0]);
 
     private final byte[] bytes;
@@ -19,12 +19,12 @@ public final class BrokerProof {
         this.bytes = bytes;
     }
 
-    /** The proof that is made of some bytes; none of no bytes. */
+    /** Creates a proof from its bytes. An empty array means no proof. */
     public static BrokerProof of(byte[] bytes) {
         return bytes.length == 0 ? NONE : new BrokerProof(bytes.clone());
     }
 
-    /** The bytes, for a transport; empty when there is none. */
+    /** The bytes for a transport to send; empty if there is no proof. */
     public byte[] toBytes() {
         return bytes.clone();
     }
@@ -39,7 +39,7 @@ public final class BrokerProof {
         return Arrays.hashCode(bytes);
     }
 
-    /** Without the bytes, as it may be logged. */
+    /** Omits the bytes, because the result may be logged. */
     @Override
     public String toString() {
         return bytes.length == 0 ? "none" : "hidden";

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a broker's process tells another broker of itself: who the process is, how far its disk has come, and what it knows of the caller.
+ * A broker process's report to a peer: its identity, the progress of its data directory, and what it knows about the caller.
  *
  * @param id the broker's name
  * @param directory identifies the data directory
- * @param process identifies this start of the broker
- * @param stage how far the start has come
- * @param knowsLeader whether the process knows a leader of the metadata
+ * @param process identifies this run of the broker
+ * @param stage how far startup has progressed
+ * @param knowsLeader whether the process knows a metadata leader
  * @param disk the health of the data directory's disk
- * @param history where the latest starts on the directory have ended, oldest first. All marks are durable
- * @param createdAt when the directory got its cluster, in milliseconds since 1970; 0 when an earlier version made the directory
- * @param seenOfCaller how far the process has seen the caller's disk come
- * @param reachesCaller whether a process with the caller's name takes part in replication now
- * @param members where the members take requests; only for a caller of another cluster
+ * @param history the final marks of the latest runs on this directory, oldest first; all of them are durable
+ * @param createdAt when the directory joined its cluster, in milliseconds since the epoch; 0 if the directory does not record it
+ * @param seenOfCaller the latest mark of the caller's disk that this process has seen
+ * @param reachesCaller whether a process with the caller's name is currently taking part in replication
+ * @param members the members' request addresses; set only for a caller from another cluster
  */
 public record BrokerReport(
         BrokerId id,
@@ -39,34 +39,34 @@ public record BrokerReport(
         members = Copies.of(members);
     }
 
-    /** The steps of a start, in their order. */
+    /** The stages of startup, in order. */
     public enum Stage {
         /** The process has changed nothing yet. */
         STARTING,
         /** The process takes part in replication. */
         ADMITTED,
-        /** The metadata has taken note of the process, which serves clients. */
+        /** The process is registered in the metadata and serves clients. */
         SERVING
     }
 
     /** The health of a disk. */
     public enum DiskState {
-        /** The disk answers, and has space. */
+        /** The disk is responsive and has free space. */
         WELL,
-        /** A write has lately taken more than a third of {@code disk-stall-timeout}. */
+        /** A recent write took more than a third of {@code disk-stall-timeout}. */
         SLOW,
         /** Less than {@code disk-reserve} is free. */
         FULL,
-        /** A write has taken more than {@code disk-stall-timeout}, and the disk has not been quick for some seconds since. */
+        /** A write took more than {@code disk-stall-timeout}, and the disk has not yet been fast again for several seconds. */
         STALLED
     }
 
     /**
-     * How far a data directory has come.
+     * A point in a data directory's history.
      *
-     * @param start counts the starts on the directory, from 1
-     * @param process identifies that start. Two copies of a directory reach the same count with different processes
-     * @param step grows about once a second while that process runs
+     * @param start the number of the broker run on this directory, starting at 1
+     * @param process identifies that run; two copies of a directory reach the same number with different processes
+     * @param step a counter that increases about once a second while the process runs
      */
     public record DiskMark(UUID directory, long start, UUID process, long step) {}
 }

@@ -3,9 +3,9 @@ package io.gokafka.api.request;
 import java.util.UUID;
 
 /**
- * Ends the running restore, and deletes its topics. Restored schemas, users, ACLs, quotas and settings stay.
+ * Cancels the running restore and deletes its topics. Restored schemas, users, ACLs, quotas and settings are kept.
  *
- * @param id that of the restore
+ * @param id the restore's ID
  */
 public record CancelRestore(UUID id) implements Request<CancelRestore.Result> {
     @Override
@@ -13,6 +13,6 @@ public record CancelRestore(UUID id) implements Request<CancelRestore.Result> {
         return new Destination.AnyBroker();
     }
 
-    /** The topics are deleted. */
+    /** The topics were deleted. */
     public record Result() implements Response {}
 }

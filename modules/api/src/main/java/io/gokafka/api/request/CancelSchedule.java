@@ -5,10 +5,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends a key's tombstone to a schedule topic, and tells whether the tombstone has cancelled a record. The tombstone is committed before the answer.
- * Needs the right to write to the topic. Fails with {@code INVALID_REQUEST} for a topic without {@code schedule.target}, and otherwise as {@link Produce}.
+ * Appends a tombstone for a key to a schedule topic, and reports whether it canceled a record. The tombstone is committed before the
+ * response. Requires write permission on the topic. Fails with {@code INVALID_REQUEST} for a topic without {@code schedule.target}, and
+ * otherwise like {@link Produce}.
  *
- * @param partition the key's partition by {@link io.gokafka.api.record.Murmur2}
+ * @param partition the key's partition according to {@link io.gokafka.api.record.Murmur2}
  * @param key not copied
  */
 public record CancelSchedule(String topic, int partition, byte[] key) implements Request<CancelSchedule.Result> {
@@ -30,13 +31,13 @@ public record CancelSchedule(String topic, int partition, byte[] key) implements
         return Objects.hash(topic, partition, Arrays.hashCode(key));
     }
 
-    /** What the tombstone has done. */
+    /** The effect of the tombstone. */
     public enum Outcome {
-        /** A record waited, and will not be delivered. */
+        /** A record was pending, and will not be delivered. */
         CANCELLED,
-        /** No record of the key waited: the record was delivered, cancelled or never scheduled. */
+        /** The key had no pending record: it was already delivered, already canceled or never scheduled. */
         NOT_WAITING,
-        /** No record of the key waits now, but a delivery may have come first. */
+        /** The key has no pending record now, but one may have been delivered first. */
         UNCERTAIN
     }
 

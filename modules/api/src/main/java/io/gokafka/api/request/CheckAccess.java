@@ -4,12 +4,12 @@ import io.gokafka.api.security.Right;
 import java.util.List;
 
 /**
- * Asks whether a user has a right, and why. Fails with {@code SECURITY_DISABLED} where security is off.
+ * Checks whether a user has a permission, and explains why. Fails with {@code SECURITY_DISABLED} if security is disabled.
  *
  * @param user the user's name
- * @param host the IP address that it connects from; with {@code *}, only rules for all hosts count
- * @param right what it wants to do
- * @param groups the groups of the identity provider that the user's token names
+ * @param host the IP address that the user connects from; with {@code *}, only ACLs for all hosts apply
+ * @param right the permission to check
+ * @param groups the identity provider groups in the user's token
  */
 public record CheckAccess(String user, String host, Right right, List<String> groups)
         implements Request<CheckAccess.Result> {
@@ -17,7 +17,7 @@ public record CheckAccess(String user, String host, Right right, List<String> gr
         groups = List.copyOf(groups);
     }
 
-    /** For a user without groups. */
+    /** Checks a user who belongs to no groups. */
     public CheckAccess(String user, String host, Right right) {
         this(user, host, right, List.of());
     }
@@ -28,10 +28,10 @@ public record CheckAccess(String user, String host, Right right, List<String> gr
     }
 
     /**
-     * The verdict.
+     * The decision.
      *
-     * @param allowed whether it has the right
-     * @param reason for people: the rule that decides, or the one that is missing
+     * @param allowed whether the user has the permission
+     * @param reason a human-readable description of the deciding ACL, or of the missing one
      */
     public record Result(boolean allowed, String reason) implements Response {}
 }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Tells what a link would copy, and what it could not. Reads the source, and changes nothing. Fails with {@code SOURCE_FAILED} when the source
- * does not answer, or refuses the login.
+ * Reports what a link would and would not mirror. It reads from the source and changes nothing. Fails with {@code SOURCE_FAILED} if the
+ * source does not respond or rejects the login.
  */
 public record CheckLink(SourceContact source, LinkScope scope) implements Request<CheckLink.Result> {
     @Override
@@ -14,19 +14,20 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
     }
 
     /**
-     * What would be copied.
+     * What the link would mirror.
      *
      * @param topics sorted by name
-     * @param groups how many groups have offsets in these topics
-     * @param acls how many ACLs would be copied
-     * @param quotas how many users, client ids and addresses would get quotas
-     * @param users the users who have a password at the source and none here. A link cannot copy passwords
+     * @param groups the number of groups with offsets in these topics
+     * @param acls the number of ACLs that would be copied
+     * @param quotas the number of users, client IDs and addresses that would get quotas
+     * @param users the users who have a password at the source but not here, since a link cannot copy passwords
      * @param notes what would be left out, each in a sentence or two
      * @param obstacles why the link cannot be created, each in a sentence or two
-     * @param queues how many share groups have start offsets in these topics
-     * @param schemas how many versions of schemas the source has
-     * @param differences what can stop an application after its move to this cluster, each with its remedy. The link can be created all the same
-     * @param unchecked what the check could not compare, each with the reason
+     * @param queues the number of share groups with start offsets in these topics
+     * @param schemas the number of schema versions at the source
+     * @param differences what could break an application after it moves to this cluster, each with its remedy; these do not prevent the
+     *     link
+     * @param unchecked what could not be compared, each with the reason
      */
     public record Result(
             String sourceClusterId,
@@ -93,10 +94,10 @@ public record CheckLink(SourceContact source, LinkScope scope) implements Reques
     }
 
     /**
-     * A topic of the source.
+     * A topic at the source.
      *
-     * @param offsets between the starts and the ends of its partitions. A compacted topic has fewer records
-     * @param bytes of one replica of each partition; empty when the source does not tell
+     * @param offsets the number of offsets between the start and end of its partitions; a compacted topic has fewer records
+     * @param bytes its size, counting one replica per partition; empty if the source does not report it
      */
     public record Topic(String name, int partitions, long offsets, OptionalLong bytes) {}
 }

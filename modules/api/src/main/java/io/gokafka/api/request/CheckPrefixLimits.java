@@ -5,11 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says whether several new or changed topics together fit the limits of their prefixes. Changes nothing. A tool asks this before the first of
- * several requests, so that the tool leaves nothing half created. A broker of an earlier version answers {@link ErrorCode#UNSUPPORTED}.
+ * Checks whether several new or changed topics would together fit their prefixes' limits, without changing anything. A tool calls this
+ * before a series of requests so that it leaves nothing half created.
  *
- * @param changes changes of limits that count as made. With any change, the request needs the right {@code DESCRIBE} on the cluster
- * @param topics each name once. The topics that the user may not describe are not checked
+ * @param changes limit changes to treat as already applied; if there are any, the request requires {@code DESCRIBE} permission on the
+ *     cluster
+ * @param topics the topics, each at most once; those that the user may not describe are not checked
  */
 public record CheckPrefixLimits(List<AlterPrefixLimits> changes, List<Topic> topics)
         implements Request<CheckPrefixLimits.Result> {
@@ -24,12 +25,12 @@ public record CheckPrefixLimits(List<AlterPrefixLimits> changes, List<Topic> top
     }
 
     /**
-     * A topic as it shall be.
+     * The desired state of a topic.
      *
-     * @param partitions 0 for the present number, or for the default of a new topic
-     * @param replicationFactor of a new topic; 0 for the default
-     * @param configs settings that are set for the topic
-     * @param replace whether the topic loses its other settings
+     * @param partitions 0 for the current count, or for the default if the topic is new
+     * @param replicationFactor applies to a new topic; 0 for the default
+     * @param configs the settings to set on the topic
+     * @param replace whether to remove the topic's other settings
      */
     public record Topic(
             String name, int partitions, int replicationFactor, Map<String, String> configs, boolean replace) {
@@ -38,18 +39,18 @@ public record CheckPrefixLimits(List<AlterPrefixLimits> changes, List<Topic> top
         }
     }
 
-    /** A topic that does not fit, with the message that its request would get. */
+    /** A topic that exceeds a limit, with the error message that its request would get. */
     public record Violation(String topic, String message) {
-        /** The command that each such message names. */
+        /** The command that every such message suggests. */
         public static final String REMEDY = "gokafka limits set";
 
-        /** Whether a limit of a prefix has refused a request. The limits of a broker's memory have the same code. */
+        /** Whether a prefix limit caused this failure. The broker's memory limits use the same error code. */
         public static boolean isCauseOf(Failure failure) {
             return failure.code() == ErrorCode.STATE_LIMIT_REACHED
                     && failure.message().contains(": " + REMEDY + " '");
         }
     }
 
-    /** The first topic that does not fit; empty when all topics fit. */
+    /** The first topic that exceeds a limit; empty if all of them fit. */
     public record Result(Optional<Violation> violation) implements Response {}
 }

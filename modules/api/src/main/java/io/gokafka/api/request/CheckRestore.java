@@ -3,9 +3,9 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Tells what a restore would do, or fails as the restore would. Restores nothing, and reads no records. Needs feature level 16.
+ * A dry run of a restore, which reports what it would do or fails as it would. It restores nothing and reads no records.
  *
- * @param restore the restore
+ * @param restore the restore to check
  */
 public record CheckRestore(RestoreBackup restore) implements Request<CheckRestore.Result> {
     @Override
@@ -14,12 +14,12 @@ public record CheckRestore(RestoreBackup restore) implements Request<CheckRestor
     }
 
     /**
-     * The restore can begin.
+     * The restore can start.
      *
      * @param backup the backup that would be restored
-     * @param topics with the names and replication factors that the topics would get
-     * @param groups how many groups would get positions
-     * @param notes what would not be as it was in the backup
+     * @param topics the topics, with the names and replication factors that they would get
+     * @param groups the number of groups whose offsets would be restored
+     * @param notes what would differ from the backup
      */
     public record Result(Backup backup, List<DescribeBackupContent.Topic> topics, int groups, List<String> notes)
             implements Response {

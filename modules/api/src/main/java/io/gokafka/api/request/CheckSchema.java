@@ -3,10 +3,11 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Tells whether a schema is compatible at the subject's level. Changes nothing. Fails with {@code INVALID_SCHEMA}, and with
- * {@code UNKNOWN_SUBJECT} or {@code UNKNOWN_SCHEMA_VERSION} when a version's number is given that does not exist.
+ * Checks a schema against the subject's compatibility level without registering it. Fails with {@code INVALID_SCHEMA}, or with {@code
+ * UNKNOWN_SUBJECT} or {@code UNKNOWN_SCHEMA_VERSION} if the given version does not exist.
  *
- * @param version the one version to compare with, or {@link SchemaVersion#LATEST}; 0 for the versions that a registration is compared with
+ * @param version the single version to compare with, or {@link SchemaVersion#LATEST}; 0 for the versions that a registration would be
+ *     compared with
  * @param normalize as in {@link RegisterSchema}
  */
 public record CheckSchema(String subject, SchemaDefinition schema, int version, boolean normalize)
@@ -17,7 +18,7 @@ public record CheckSchema(String subject, SchemaDefinition schema, int version, 
     }
 
     /**
-     * The verdict.
+     * The outcome of the check.
      *
      * @param level the level in effect
      * @param conflicts empty when the schema is compatible; the newest version's conflicts come first

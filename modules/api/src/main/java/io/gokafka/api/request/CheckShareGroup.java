@@ -3,7 +3,7 @@ package io.gokafka.api.request;
 import io.gokafka.api.stability.Internal;
 
 /**
- * Asks whether a share group exists. Only brokers may ask.
+ * Asks whether a share group exists. Inter-broker only.
  *
  * @param group the group's name
  */
@@ -14,6 +14,6 @@ public record CheckShareGroup(String group) implements Request<CheckShareGroup.R
         return new Destination.GroupCoordinator(group);
     }
 
-    /** The answer, from confirmed state. */
+    /** The result, read from confirmed state. */
     public record Result(boolean exists) implements Response {}
 }

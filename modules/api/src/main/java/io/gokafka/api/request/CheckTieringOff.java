@@ -4,9 +4,9 @@ import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
- * Asks the metadata's leader whether a topic's tiered records are to be deleted. Only brokers may ask.
+ * Asks the metadata leader whether a topic's tiered records should be deleted. Inter-broker only.
  *
- * @param topicId the topic's id
+ * @param topicId the topic's ID
  */
 @Internal
 public record CheckTieringOff(UUID topicId) implements Request<CheckTieringOff.Result> {
@@ -16,7 +16,7 @@ public record CheckTieringOff(UUID topicId) implements Request<CheckTieringOff.R
     }
 
     /**
-     * The answer of the committed metadata.
+     * The result, read from the committed metadata.
      *
      * @param isOff whether tiering is off, with remote.log.delete.on.disable=true
      */

@@ -1,8 +1,8 @@
 package io.gokafka.api.request;
 
 /**
- * Makes the cluster accept the brokers' {@code object-store} as it is, in the place of a store that is lost. The store of another cluster is refused
- * with {@code OBJECT_STORE_FAILED}.
+ * Makes the cluster adopt the brokers' {@code object-store} as it is, replacing a store that was lost. Fails with {@code
+ * OBJECT_STORE_FAILED} if the store belongs to another cluster.
  */
 public record ClaimStore() implements Request<ClaimStore.Result> {
     @Override
@@ -11,10 +11,10 @@ public record ClaimStore() implements Request<ClaimStore.Result> {
     }
 
     /**
-     * The store is the cluster's.
+     * The store now belongs to the cluster.
      *
      * @param store the store's URL
-     * @param isChanged false when the cluster had accepted the store before
+     * @param isChanged false if the cluster had already adopted it
      */
     public record Result(String store, boolean isChanged) implements Response {}
 }

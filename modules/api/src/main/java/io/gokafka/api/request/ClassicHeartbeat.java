@@ -3,12 +3,12 @@ package io.gokafka.api.request;
 import java.util.Optional;
 
 /**
- * The heartbeat of a member of a classic group. Fails with {@code REBALANCE_IN_PROGRESS} when the member has to join again.
+ * A classic group member's heartbeat. Fails with {@code REBALANCE_IN_PROGRESS} if the member must rejoin.
  *
  * @param group the group
- * @param memberId the member
- * @param instanceId its name when it is static
- * @param generation the generation that it has joined
+ * @param memberId the member's ID
+ * @param instanceId its instance ID, if it is a static member
+ * @param generation the generation that it joined
  */
 public record ClassicHeartbeat(String group, String memberId, Optional<String> instanceId, int generation)
         implements Request<ClassicHeartbeat.Result> {
@@ -17,6 +17,6 @@ public record ClassicHeartbeat(String group, String memberId, Optional<String> i
         return new Destination.GroupCoordinator(group);
     }
 
-    /** All is as it was. */
+    /** The member is still in the group, and need not rejoin. */
     public record Result() implements Response {}
 }

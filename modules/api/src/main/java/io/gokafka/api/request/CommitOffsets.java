@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stores the offsets at which a group resumes. The offsets are durable and replicated when the request is answered.
+ * Commits the offsets from which a group resumes. They are durable and replicated once the response arrives.
  *
  * @param group the group
- * @param member the member that commits; empty for a group without members (a consumer with its own assignment, an operator)
- * @param offsets the offsets; those of other partitions stay
- * @param transaction the transaction with which they take effect; empty: they do at once
+ * @param member the committing member; empty for a group without members, as with manual assignment or an operator's reset
+ * @param offsets the offsets; other partitions are unaffected
+ * @param transaction the transaction with which they take effect; if empty, they take effect immediately
  */
 public record CommitOffsets(
         String group,
@@ -18,7 +18,7 @@ public record CommitOffsets(
         Map<TopicPartition, CommittedOffset> offsets,
         Optional<InTransaction> transaction)
         implements Request<CommitOffsets.Result> {
-    /** Outside of transactions. */
+    /** Commits outside a transaction. */
     public CommitOffsets(String group, Optional<Member> member, Map<TopicPartition, CommittedOffset> offsets) {
         this(group, member, offsets, Optional.empty());
     }
@@ -27,7 +27,7 @@ public record CommitOffsets(
         offsets = Copies.of(offsets);
     }
 
-    /** The same commit for other offsets. */
+    /** A copy with different offsets. */
     public CommitOffsets withOffsets(Map<TopicPartition, CommittedOffset> others) {
         return new CommitOffsets(group, member, others, transaction);
     }
@@ -40,9 +40,9 @@ public record CommitOffsets(
     /**
      * A member of the group.
      *
-     * @param id its id
-     * @param epoch its epoch; of a member of a classic group its generation
-     * @param instanceId its name when it is a static member (KIP-345)
+     * @param id its ID
+     * @param epoch its epoch, or its generation in a classic group
+     * @param instanceId its instance ID, if it is a static member (KIP-345)
      */
     public record Member(String id, int epoch, Optional<String> instanceId) {
         /** A dynamic member. */
@@ -60,17 +60,17 @@ public record CommitOffsets(
     public record InTransaction(TransactionRef transaction, ProducerIdentity producer) {}
 
     /**
-     * They are stored, but for some.
+     * The offsets were committed, except for those that failed.
      *
-     * @param failures why an offset is not stored: {@code UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION}; when that is so for all, the
-     *     request fails instead
+     * @param failures why an offset was not committed: {@code UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION}. If all of them fail, so does the
+     *     request
      */
     public record Result(Map<TopicPartition, Failure> failures) implements Response {
         public Result {
             failures = Copies.of(failures);
         }
 
-        /** All are stored. */
+        /** All offsets were committed. */
         public Result() {
             this(Map.of());
         }

@@ -27,7 +27,7 @@ public enum CompatibilityLevel {
         return this != NONE && this != BACKWARD && this != BACKWARD_TRANSITIVE;
     }
 
-    /** Whether all versions count, and not only the latest. */
+    /** Whether all versions are checked, rather than only the latest. */
     public boolean isTransitive() {
         return this == BACKWARD_TRANSITIVE || this == FORWARD_TRANSITIVE || this == FULL_TRANSITIVE;
     }

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A member calls at the address of another member. A broker with an empty disk learns where its cluster is. A caller whose disk
- * was replaced learns from the answer that it is fenced. For brokers among themselves. A starting broker answers too.
+ * Sent by one member to another member's address. From it, a broker with an empty disk learns where its cluster is, and from the response,
+ * a caller whose disk was replaced learns that it is fenced. Inter-broker only; a broker responds even while it is starting.
  *
  * @param clusterId the caller's cluster
  * @param id the member that the caller expects at the address
- * @param joinAddresses where the other members take {@link JoinCluster}
- * @param caller who calls; empty for earlier versions
- * @param seen how far the caller has seen the disk of the member at the address come
+ * @param joinAddresses where the other members accept {@link JoinCluster}
+ * @param caller the calling broker, if it identifies itself
+ * @param seen the latest mark of that member's disk that the caller has seen
  */
 @Internal
 public record ContactBroker(
@@ -40,11 +40,11 @@ public record ContactBroker(
     }
 
     /**
-     * The answer of the broker at the address.
+     * The response of the broker at that address.
      *
      * @param clusterId the cluster that the broker belongs to
      * @param fenced the data directories that this cluster has replaced
-     * @param report empty for earlier versions, and for a broker without a cluster
+     * @param report empty for a broker without a cluster
      */
     public record Result(Optional<String> clusterId, List<UUID> fenced, Optional<BrokerReport> report)
             implements Response {

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Unmodifiable copies of collections whose keys a client chooses. {@link Map#copyOf} and {@link Set#copyOf} take quadratic time when many
- * keys have near hash codes. A {@link HashMap} keeps such keys in a tree, if they are {@link Comparable}.
+ * keys have similar hash codes. A {@link HashMap} keeps such keys in a tree, if they are {@link Comparable}.
  */
 final class Copies {
     private static final int FEW = 64;

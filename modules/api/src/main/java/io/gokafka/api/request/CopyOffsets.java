@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Commits offsets that a link has read from its source, in a group without members. Only brokers may ask. The coordinator refuses offsets that
- * were read before others that it has seen, and offsets of promoted topics. So a late request cannot move a group back.
+ * Commits offsets that a link has read from its source to an empty group. Inter-broker only. The coordinator rejects offsets that are older
+ * than ones it has already seen, and offsets of promoted topics, so a delayed request cannot rewind a group.
  *
- * @param topicIds the ids that the offsets' topics have here
- * @param term in which the sender leads the metadata
- * @param round counts the sender's readings of the source's offsets
+ * @param topicIds the local IDs of the offsets' topics
+ * @param term the sender's term as metadata leader
+ * @param round counts how often the sender has read the source's offsets
  */
 @Internal
 public record CopyOffsets(
@@ -28,6 +28,6 @@ public record CopyOffsets(
         return new Destination.GroupCoordinator(group);
     }
 
-    /** All offsets are stored. */
+    /** All offsets were committed. */
     public record Result() implements Response {}
 }

@@ -4,14 +4,14 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * One partition of a copy, as its leader sees it.
+ * One partition of a mirror topic, as its leader sees it.
  *
- * @param topicId the topic's id here
- * @param end the offset after the last committed record. Once the partition is promoted, it is where the copy ended
- * @param sourceEnd the source's high watermark when the leader last saw it; empty when this leader has not seen it
- * @param copiedBytes what this leader has copied
- * @param problem why the partition has stopped or fails, and what to do; or empty
- * @param gapEnd of a partition that has stopped at a gap: the offset up to which records are missing. See {@link ResumeLink#acceptGaps}
+ * @param topicId the topic's local ID
+ * @param end the offset after the last committed record; after promotion, the offset at which mirroring ended
+ * @param sourceEnd the source's high watermark when last seen; empty if this leader has not seen it
+ * @param copiedBytes the bytes that this leader has copied
+ * @param problem why the partition is stopped or failing, and what to do; otherwise empty
+ * @param gapEnd if the partition stopped at a gap, the offset up to which records are missing. See {@link ResumeLink#acceptGaps}
  */
 public record CopyStatus(
         UUID topicId,
@@ -23,19 +23,19 @@ public record CopyStatus(
         long copiedBytes,
         String problem,
         OptionalLong gapEnd) {
-    /** What the leader does. */
+    /** What the leader is doing. */
     public enum State {
-        /** It copies, or waits for new records. */
+        /** It is copying records, or waiting for new ones. */
         COPYING,
-        /** Its last attempt has failed, and it tries again by itself. */
+        /** Its last attempt failed, and it retries automatically. */
         FAILING,
         /** It copies nothing until an operator acts. */
         STOPPED,
-        /** The log is marked as promoted, and takes records of producers. */
+        /** The log is marked as promoted, and accepts records from producers. */
         PROMOTED
     }
 
-    /** The offsets that the source had when it was last seen, and that the copy lacks. */
+    /** The number of offsets by which the mirror trails the source as last seen. */
     public OptionalLong lag() {
         return sourceEnd.stream().map(source -> Math.max(0, source - end)).findFirst();
     }

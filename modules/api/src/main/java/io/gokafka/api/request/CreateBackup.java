@@ -1,9 +1,10 @@
 package io.gokafka.api.request;
 
 /**
- * Asks for a backup that begins after this request. {@link DescribeBackups} tells the outcome. Fails with {@code OBJECT_STORE_FAILED} when the brokers have no store.
+ * Requests a backup, which starts after this request. {@link DescribeBackups} reports the outcome. Fails with {@code OBJECT_STORE_FAILED}
+ * if the brokers have no object store.
  *
- * @param full whether all records are uploaded again
+ * @param full whether to upload all records again
  */
 public record CreateBackup(boolean full) implements Request<CreateBackup.Result> {
     @Override
@@ -12,9 +13,9 @@ public record CreateBackup(boolean full) implements Request<CreateBackup.Result>
     }
 
     /**
-     * The request is stored, and outlasts a failed broker.
+     * The request has been committed, and survives a broker failure.
      *
-     * @param ticket rises with each request
+     * @param ticket a number that increases with each request
      */
     public record Result(long ticket) implements Response {}
 }

@@ -4,12 +4,12 @@ import io.gokafka.api.BrokerId;
 import java.util.List;
 
 /**
- * Gives a topic more partitions. Existing records stay in their partitions.
+ * Adds partitions to a topic. Existing records stay in their partitions.
  *
  * @param topic the topic
- * @param total how many partitions it shall have, more than now
- * @param assignments for each new partition its replicas, the preferred leader first; empty: the cluster chooses
- * @param validateOnly only say whether it could be done
+ * @param total the new partition count, which must exceed the current one
+ * @param assignments the replicas of each new partition, preferred leader first; if empty, the cluster chooses
+ * @param validateOnly whether to validate the request without applying it
  */
 public record CreatePartitions(String topic, int total, List<List<BrokerId>> assignments, boolean validateOnly)
         implements Request<CreatePartitions.Result> {
@@ -22,6 +22,6 @@ public record CreatePartitions(String topic, int total, List<List<BrokerId>> ass
         return new Destination.AnyBroker();
     }
 
-    /** It has them, or could have them. */
+    /** The partitions were added, or the request passed validation. */
     public record Result() implements Response {}
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates a topic. Answered when the partitions have leaders, or at the latest after some seconds.
+ * Creates a topic. The response waits a few seconds at most for the partitions to have leaders.
  *
  * @param name see {@link io.gokafka.api.TopicNames}
  * @param partitions 1 or more; 0 for the cluster's default
  * @param replicationFactor 1 or more; 0 for the cluster's default
- * @param configs settings of the topic
- * @param validateOnly only say whether it could be created
- * @param assignments for each partition its replicas, the preferred leader first, all of the same number; then the two numbers
- *     above are 0. Empty: the cluster chooses
+ * @param configs the topic's settings
+ * @param validateOnly whether to validate the request without applying it
+ * @param assignments the replicas of each partition, preferred leader first and equally many for all, in which case {@code partitions} and
+ *     {@code replicationFactor} must be 0. If empty, the cluster chooses
  */
 public record CreateTopic(
         String name,

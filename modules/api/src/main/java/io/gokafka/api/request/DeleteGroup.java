@@ -1,7 +1,7 @@
 package io.gokafka.api.request;
 
 /**
- * Deletes a group without members, and the group's offsets.
+ * Deletes an empty group and its offsets.
  *
  * @param group the group
  */
@@ -11,6 +11,6 @@ public record DeleteGroup(String group) implements Request<DeleteGroup.Result> {
         return new Destination.GroupCoordinator(group);
     }
 
-    /** It is gone. */
+    /** The group was deleted. */
     public record Result() implements Response {}
 }

@@ -1,9 +1,9 @@
 package io.gokafka.api.request;
 
 /**
- * Deletes a link. Promoted topics stay. Fails with {@code UNKNOWN_LINK}.
+ * Deletes a link, keeping its promoted topics. Fails with {@code UNKNOWN_LINK}.
  *
- * @param deleteCopies whether the topics that are not promoted are deleted too. Without it, a link that has such topics is not deleted
+ * @param deleteCopies whether to delete the mirror topics too; otherwise a link that still has any cannot be deleted
  */
 public record DeleteLink(String name, boolean deleteCopies) implements Request<DeleteLink.Result> {
     @Override
@@ -11,6 +11,6 @@ public record DeleteLink(String name, boolean deleteCopies) implements Request<D
         return new Destination.AnyBroker();
     }
 
-    /** The link is deleted. */
+    /** The link was deleted. */
     public record Result() implements Response {}
 }

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Deletes a group's committed offsets of some partitions.
+ * Deletes a group's committed offsets for some partitions.
  *
- * @param group the group; {@code UNKNOWN_GROUP} when there is none
- * @param partitions which partitions; one that has no offset counts as done
+ * @param group the group; {@code UNKNOWN_GROUP} if it does not exist
+ * @param partitions the partitions; one without an offset counts as a success
  */
 public record DeleteOffsets(String group, Set<TopicPartition> partitions) implements Request<DeleteOffsets.Result> {
     public DeleteOffsets {
@@ -21,9 +21,9 @@ public record DeleteOffsets(String group, Set<TopicPartition> partitions) implem
     }
 
     /**
-     * Done, but for some.
+     * The offsets were deleted, except for those that failed.
      *
-     * @param failures why an offset is still there: {@code GROUP_SUBSCRIBED_TO_TOPIC} when members read the topic
+     * @param failures why an offset was not deleted: {@code GROUP_SUBSCRIBED_TO_TOPIC} if members are consuming the topic
      */
     public record Result(Map<TopicPartition, Failure> failures) implements Response {
         public Result {

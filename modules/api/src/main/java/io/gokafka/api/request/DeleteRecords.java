@@ -3,17 +3,17 @@ package io.gokafka.api.request;
 import java.time.Duration;
 
 /**
- * Deletes the records of a partition below an offset, for good. Answered when a majority of the replicas knows the new log start offset.
- * Fails with {@code UNSUPPORTED} for a topic that is only compacted.
+ * Permanently deletes a partition's records below an offset. The response is sent once a majority of replicas know the new log start
+ * offset. Fails with {@code UNSUPPORTED} for a compact-only topic.
  *
  * @param topic the topic
  * @param partition the partition
  * @param offset the first offset to keep, or {@link #HIGH_WATERMARK}
- * @param timeout how long to wait, more than 0; afterwards the outcome is {@code INDETERMINATE}
+ * @param timeout how long to wait, greater than 0; after that the outcome is {@code INDETERMINATE}
  */
 public record DeleteRecords(String topic, int partition, long offset, Duration timeout)
         implements Request<DeleteRecords.Result> {
-    /** Delete all that is committed. */
+    /** Deletes all committed records. */
     public static final long HIGH_WATERMARK = -1;
 
     @Override
@@ -22,9 +22,9 @@ public record DeleteRecords(String topic, int partition, long offset, Duration t
     }
 
     /**
-     * They are gone.
+     * The records were deleted.
      *
-     * @param logStartOffset the first offset that the partition has now
+     * @param logStartOffset the partition's new log start offset
      */
     public record Result(long logStartOffset) implements Response {}
 }

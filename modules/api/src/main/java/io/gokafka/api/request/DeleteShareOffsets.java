@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Deletes what a share group without members has stored of some topics. Fails with {@code GROUP_NOT_EMPTY} or {@code UNKNOWN_GROUP}.
+ * Deletes an empty share group's state for some topics. Fails with {@code GROUP_NOT_EMPTY} or {@code UNKNOWN_GROUP}.
  *
  * @param group the share group
  * @param topics the topics' names
@@ -20,9 +20,10 @@ public record DeleteShareOffsets(String group, List<String> topics) implements R
     }
 
     /**
-     * The offsets are deleted, except those of topics with a failure.
+     * The offsets were deleted, except for the topics that failed.
      *
-     * @param failures by topic: {@code TOPIC_DENIED}, or {@code UNKNOWN_TOPIC} when there is no such topic or the group has no offsets of it
+     * @param failures keyed by topic: {@code TOPIC_DENIED}, or {@code UNKNOWN_TOPIC} if the topic does not exist or the group has no
+     *     offsets in it
      */
     public record Result(Map<String, Failure> failures) implements Response {
         public Result {

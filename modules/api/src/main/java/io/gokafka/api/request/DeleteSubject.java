@@ -3,10 +3,11 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Deletes all versions of a subject, and the subject's settings. Fails with {@code UNKNOWN_SUBJECT}, {@code SUBJECT_SOFT_DELETED},
- * {@code SUBJECT_NOT_SOFT_DELETED}, {@code SCHEMA_REFERENCED} or {@code SCHEMA_CHANGE_NOT_PERMITTED}.
+ * Deletes a subject's versions and settings. Fails with {@code UNKNOWN_SUBJECT}, {@code SUBJECT_SOFT_DELETED}, {@code
+ * SUBJECT_NOT_SOFT_DELETED}, {@code SCHEMA_REFERENCED} or {@code SCHEMA_CHANGE_NOT_PERMITTED}.
  *
- * @param permanent false: a soft deletion, after which the ids can still be read. True: removes a softly deleted subject for good
+ * @param permanent false for a soft delete, after which the schemas can still be read by ID; true to permanently remove a soft-deleted
+ *     subject
  */
 public record DeleteSubject(String subject, boolean permanent) implements Request<DeleteSubject.Result> {
     @Override

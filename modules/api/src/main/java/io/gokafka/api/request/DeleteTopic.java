@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Deletes a topic and its data for good.
+ * Permanently deletes a topic and its data.
  *
- * @param name of the topic
- * @param id of the topic, if only that one is meant: whoever has the name by then, another is left alone, and the request
- *     fails with {@link ErrorCode#UNKNOWN_TOPIC}
+ * @param name the topic's name
+ * @param id if present, only the topic with this ID is deleted; if another topic has taken the name, the request fails with {@link
+ *     ErrorCode#UNKNOWN_TOPIC}
  */
 public record DeleteTopic(String name, Optional<UUID> id) implements Request<DeleteTopic.Result> {
-    /** Whichever topic has the name. */
+    /** Deletes whichever topic has this name. */
     public DeleteTopic(String name) {
         this(name, Optional.empty());
     }
@@ -21,6 +21,6 @@ public record DeleteTopic(String name, Optional<UUID> id) implements Request<Del
         return new Destination.AnyBroker();
     }
 
-    /** It is gone; brokers free its space soon. */
+    /** The topic was deleted, and the brokers will free its space shortly. */
     public record Result() implements Response {}
 }

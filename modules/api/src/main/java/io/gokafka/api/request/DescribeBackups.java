@@ -4,41 +4,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Tells the state of the cluster's backups, and of its last restore. Does not contact the store. */
+/** Describes the state of the cluster's backups and its last restore, without contacting the object store. */
 public record DescribeBackups() implements Request<DescribeBackups.Result> {
     @Override
     public Destination.AnyBroker destination() {
         return new Destination.AnyBroker();
     }
 
-    /** How far a restore is. */
+    /** The stage of a restore. */
     public enum Stage {
-        /** The topics exist, and are neither read nor written. */
+        /** The topics exist, but cannot be read or written yet. */
         RUNNING,
-        /** The topics are whole, and are served. */
+        /** The topics are complete and being served. */
         DONE,
-        /** The topics are deleted. */
+        /** The topics were deleted. */
         CANCELLED
     }
 
     /**
-     * How far a backup or a restore is.
+     * The progress of a backup or restore.
      *
-     * @param bytes what was copied
-     * @param totalBytes what has to be copied in all; 0 while that is unknown
-     * @param problem what the work waits for; empty for nothing
-     * @param needsOperator whether the problem stays until an operator acts
+     * @param bytes the bytes copied so far
+     * @param totalBytes the total bytes to copy; 0 while unknown
+     * @param problem what is blocking it; empty if nothing is
+     * @param needsOperator whether the problem persists until an operator acts
      */
     public record Progress(long bytes, long totalBytes, String problem, boolean needsOperator) {}
 
     /**
      * A restore.
      *
-     * @param id that of the {@link RestoreBackup}
-     * @param backup the backup's id
-     * @param stage whether the restore is running, done or cancelled
-     * @param progress how far a running restore is
-     * @param notes what is not as it was in the backup
+     * @param id the ID from {@link RestoreBackup}
+     * @param backup the backup's ID
+     * @param stage whether the restore is running, done or canceled
+     * @param progress the progress of a running restore
+     * @param notes what differs from the backup
      */
     public record Restore(UUID id, String backup, Stage stage, Progress progress, List<String> notes) {
         public Restore {
@@ -47,13 +47,13 @@ public record DescribeBackups() implements Request<DescribeBackups.Result> {
     }
 
     /**
-     * The state.
+     * The state of backups and restores.
      *
-     * @param status what {@link DescribeStatus} tells too
-     * @param answeredTicket the backups of all tickets up to this one have ended
-     * @param goodTicket the last good backup began after all tickets up to this one
-     * @param running the backup that is being made
-     * @param restore the restore that is running, or has ended last
+     * @param status the same status that {@link DescribeStatus} reports
+     * @param answeredTicket the highest ticket up to which all requested backups have finished
+     * @param goodTicket the highest ticket that was issued before the last successful backup began
+     * @param running the backup in progress
+     * @param restore the running or most recent restore
      * @param pausedTopics the restored topics whose retention is paused
      */
     public record Result(

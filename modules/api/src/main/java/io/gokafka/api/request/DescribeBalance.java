@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Tells what balance and repair are doing, or what they would do. Changes nothing. The leader of the metadata answers.
+ * Describes what automatic balancing and repair are doing, or would do, without changing anything. The metadata leader handles it.
  *
- * @param dryRun whether to make a plan for the cluster as it is now, whatever the mode is. Every broker that is up must answer for that
+ * @param dryRun whether to compute a plan for the cluster's current state, regardless of the mode. This requires a response from every live
+ *     broker
  */
 public record DescribeBalance(boolean dryRun) implements Request<DescribeBalance.Result> {
-    /** The most steps that an answer lists. */
+    /** The maximum number of steps in a response. */
     public static final int MOST_STEPS = 1_000;
 
     @Override
@@ -19,42 +20,42 @@ public record DescribeBalance(boolean dryRun) implements Request<DescribeBalance
         return new Destination.AnyBroker();
     }
 
-    /** Whether the cluster moves replicas by itself. */
+    /** Whether the cluster moves replicas automatically. */
     public enum Mode {
-        /** The cluster was upgraded, and no operator has started or paused balance and repair yet. */
+        /** The cluster was upgraded, and no operator has started or paused balancing and repair since. */
         NOT_STARTED,
-        /** Balance and repair work. */
+        /** Balancing and repair are enabled. */
         ON,
-        /** An operator has paused balance and repair. */
+        /** An operator has paused balancing and repair. */
         PAUSED
     }
 
-    /** Why a partition changes. A partition with several reasons has the first of them. */
+    /** Why a partition is being changed. If several reasons apply, the first one is reported. */
     public enum Reason {
         /** A replica is on a lost broker. */
         REPAIR,
         /** The replicas can be spread over more racks. */
         RACKS,
-        /** A disk is much fuller than another disk. */
+        /** One disk is much fuller than another. */
         DISK,
-        /** A broker has more replicas than another broker. */
+        /** One broker has more replicas than another. */
         REPLICAS,
-        /** A broker is the preferred leader of more partitions than another broker. */
+        /** One broker is the preferred leader of more partitions than another. */
         LEADERS
     }
 
     /**
-     * The state of balance and repair.
+     * The state of balancing and repair.
      *
-     * @param activity a few words for people, such as "at rest" or what the next plan waits for
-     * @param isAtRest whether balance is on, has checked the cluster as it is now, and has found nothing to do
-     * @param attention what an operator should do something about, each in a sentence or two
+     * @param activity a short human-readable status, such as "at rest" or what the next plan is waiting for
+     * @param isAtRest whether balancing is on and has found nothing to do in the cluster's current state
+     * @param attention problems that need an operator's attention, each in a sentence or two
      * @param drained the brokers that are {@linkplain DrainBroker drained}
-     * @param lost the brokers that have been down for so long that their replicas are made again elsewhere
-     * @param pinned how many partitions are {@linkplain PinPartitions pinned}
-     * @param isRepairBlocked whether a repair is due, and all or a part of the repair cannot start
+     * @param lost the brokers that have been down long enough for their partitions to be re-replicated elsewhere
+     * @param pinned the number of {@linkplain PinPartitions pinned} partitions
+     * @param isRepairBlocked whether a repair is due but some or all of it cannot start
      * @param left what remains of the running plan; in a dry run, the whole new plan
-     * @param steps only in a dry run: the first {@link #MOST_STEPS} steps of the plan
+     * @param steps in a dry run, the first {@link #MOST_STEPS} steps of the plan
      */
     public record Result(
             Mode mode,
@@ -79,10 +80,10 @@ public record DescribeBalance(boolean dryRun) implements Request<DescribeBalance
     /**
      * The size of a plan.
      *
-     * @param moves partitions that get a new replica
-     * @param leaderChanges partitions that only get another preferred leader
-     * @param bytes what the new replicas copy. A move in progress counts in full
-     * @param secondsLeft at the pace of the plan so far; empty until a move of the plan is complete
+     * @param moves the number of partitions that get a new replica
+     * @param leaderChanges the number of partitions that only get a new preferred leader
+     * @param bytes the bytes that the new replicas must copy, counting moves in progress in full
+     * @param secondsLeft an estimate from the plan's rate so far; empty until one of its moves has completed
      */
     public record Work(int moves, int leaderChanges, long bytes, OptionalLong secondsLeft) {
         /** Nothing to do. */
@@ -90,9 +91,9 @@ public record DescribeBalance(boolean dryRun) implements Request<DescribeBalance
     }
 
     /**
-     * A change of one partition. Both lists have the preferred leader first.
+     * A change to one partition. Both lists have the preferred leader first.
      *
-     * @param bytes what the new replicas copy
+     * @param bytes the bytes that the new replicas must copy
      */
     public record Step(TopicPartition partition, List<BrokerId> from, List<BrokerId> to, long bytes, Reason reason) {
         public Step {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes the broker that answers. */
+/** Describes the responding broker. */
 public record DescribeBroker() implements Request<DescribeBroker.Result> {
     @Override
     public Destination.ChosenBroker destination() {
@@ -13,17 +13,18 @@ public record DescribeBroker() implements Request<DescribeBroker.Result> {
     }
 
     /**
-     * What it says of itself.
+     * The broker's description of itself.
      *
      * @param info its name and addresses
      * @param version its version
-     * @param plugins its plugins, each as name and version
-     * @param uptime time since its start
-     * @param replicas partitions that it keeps
-     * @param leaders partitions that it leads
-     * @param logBytes bytes that its logs take on disk
-     * @param features what it knows and what its cluster uses; empty when it is of a version that had no features
-     * @param openPorts the addresses at which other machines reach it without TLS or without a login, each as {@code name host:port}
+     * @param plugins the name and version of each of its plugins
+     * @param uptime the time since it started
+     * @param replicas the number of replicas that it hosts
+     * @param leaders the number of partitions that it leads
+     * @param logBytes the size of its logs on disk
+     * @param features the feature versions that it supports and that its cluster uses
+     * @param openPorts the addresses at which other machines can reach it without TLS or without authentication, each as {@code name
+     *     host:port}
      */
     public record Result(
             BrokerInfo info,
@@ -67,7 +68,7 @@ public record DescribeBroker() implements Request<DescribeBroker.Result> {
             this(info, version, plugins, uptime, replicas, leaders, logBytes, List.of());
         }
 
-        /** A feature by its name; empty when the broker does not know it. */
+        /** Looks up a feature by name; empty if the broker does not support it. */
         public Optional<Feature> feature(String name) {
             return features.stream().filter(f -> f.name().equals(name)).findFirst();
         }

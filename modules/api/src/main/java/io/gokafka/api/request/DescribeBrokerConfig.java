@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Returns the settings that {@link AlterBrokerConfig} can change. Values of the source {@link DescribeConfig.Source#BROKER} come from the
- * configuration of the broker that answers.
+ * Returns the settings that {@link AlterBrokerConfig} can change. Values whose source is {@link DescribeConfig.Source#BROKER} come from the
+ * responding broker's configuration.
  *
- * @param broker empty for the values of a broker without values of its own
+ * @param broker empty for the values that apply to brokers without overrides
  */
 public record DescribeBrokerConfig(Optional<BrokerId> broker) implements Request<DescribeBrokerConfig.Result> {
     @Override
@@ -16,7 +16,7 @@ public record DescribeBrokerConfig(Optional<BrokerId> broker) implements Request
         return broker.isPresent() ? new Destination.NamedBroker(broker.get()) : new Destination.AnyBroker();
     }
 
-    /** The settings, by name. */
+    /** The settings, sorted by name. */
     public record Result(List<DescribeConfig.Entry> entries) implements Response {
         public Result {
             entries = List.copyOf(entries);

@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * Returns the settings of a topic, a consumer group or a broker.
  *
- * @param resource whose settings
+ * @param resource the resource to describe
  */
 public record DescribeConfig(Resource resource) implements Request<DescribeConfig.Result> {
-    /** A broker returns its own settings. Any broker returns the settings of a topic or a group. */
+    /** A broker's settings come from that broker, while any broker can return those of a topic or group. */
     @Override
     public Destination destination() {
         return resource instanceof Resource.Broker(BrokerId id)
@@ -18,24 +18,24 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
                 : new Destination.AnyBroker();
     }
 
-    /** Whose settings. */
+    /** The resource to describe. */
     public sealed interface Resource {
         /**
-         * A topic's.
+         * A topic.
          *
          * @param name its name
          */
         record Topic(String name) implements Resource {}
 
         /**
-         * A broker's.
+         * A broker.
          *
          * @param id its name
          */
         record Broker(BrokerId id) implements Resource {}
 
         /**
-         * A consumer group's, whether it exists or not.
+         * A consumer group, which need not exist.
          *
          * @param name its name
          */
@@ -44,21 +44,21 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
 
     /** Where a value comes from. */
     public enum Source {
-        /** It was set for the topic. */
+        /** Set on the topic. */
         TOPIC,
-        /** It stands in the configuration of the broker that answers. */
+        /** Set in the responding broker's configuration. */
         BROKER,
-        /** Nobody has set it. */
+        /** Not set anywhere, so the built-in default applies. */
         DEFAULT,
-        /** It was set for the consumer group. */
+        /** Set on the consumer group. */
         GROUP,
-        /** {@link AlterBrokerConfig} has set it for the whole cluster. */
+        /** Set for the whole cluster with {@link AlterBrokerConfig}. */
         CLUSTER,
-        /** {@link AlterBrokerConfig} has set it for one broker. */
+        /** Set for one broker with {@link AlterBrokerConfig}. */
         BROKER_OVERRIDE
     }
 
-    /** What a value is. */
+    /** The type of a setting's value. */
     public enum Type {
         BOOLEAN,
         STRING,
@@ -71,7 +71,7 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
     /**
      * The settings.
      *
-     * @param entries all settings that there are, by name
+     * @param entries every setting, sorted by name
      */
     public record Result(List<Entry> entries) implements Response {
         public Result {
@@ -83,12 +83,12 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
      * A setting.
      *
      * @param name its name
-     * @param value its value, as it is used; empty when it has none
-     * @param source where that comes from
-     * @param type what it is
-     * @param readOnly whether a restart is needed to change it
+     * @param value its effective value; empty if it has none
+     * @param source where the value comes from
+     * @param type the value's type
+     * @param readOnly whether changing it requires a restart
      * @param documentation one or two sentences
-     * @param fallbacks what would be used without this value: first what would be used next, last the default; empty when this is it
+     * @param fallbacks the values that this one overrides, in order of precedence and ending with the default; empty if this is the default
      */
     public record Entry(
             String name,
@@ -98,14 +98,14 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
             boolean readOnly,
             String documentation,
             List<Fallback> fallbacks) {
-        /** How the documentation of a setting begins that is only kept and returned, for tools that set it. */
+        /** The start of the documentation of a setting that has no effect, and is only stored and returned for tools that set it. */
         public static final String NO_EFFECT = "Taken for the sake of tools, and without effect: ";
 
         public Entry {
             fallbacks = List.copyOf(fallbacks);
         }
 
-        /** A setting of which nobody needs to know what it falls back to. */
+        /** A setting without fallbacks. */
         public Entry(
                 String name, Optional<String> value, Source source, Type type, boolean readOnly, String documentation) {
             this(name, value, source, type, readOnly, documentation, List.of());
@@ -113,7 +113,7 @@ public record DescribeConfig(Resource resource) implements Request<DescribeConfi
     }
 
     /**
-     * A value that a setting would have.
+     * A value that applies if the setting's current one is removed.
      *
      * @param value the value
      * @param source where it comes from

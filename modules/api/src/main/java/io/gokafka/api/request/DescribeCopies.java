@@ -3,7 +3,7 @@ package io.gokafka.api.request;
 import io.gokafka.api.stability.Internal;
 import java.util.List;
 
-/** The partitions of copies that the answering broker leads. Only brokers may ask. */
+/** Describes the mirror partitions that the responding broker leads. Inter-broker only. */
 @Internal
 public record DescribeCopies() implements Request<DescribeCopies.Result> {
     @Override
@@ -11,7 +11,7 @@ public record DescribeCopies() implements Request<DescribeCopies.Result> {
         return new Destination.ChosenBroker();
     }
 
-    /** The partitions, of all links. */
+    /** The partitions of all links. */
     public record Result(List<CopyStatus> partitions) implements Response {
         public Result {
             partitions = List.copyOf(partitions);

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Asks a broker whether it belongs to a cluster, or is free to found one. For brokers among themselves. A starting broker answers too. */
+/**
+ * Asks a broker whether it belongs to a cluster or is free to found one. Inter-broker only; a broker responds even while it is starting.
+ */
 @Internal
 public record DescribeFounding() implements Request<DescribeFounding.Result> {
     @Override
@@ -30,18 +32,17 @@ public record DescribeFounding() implements Request<DescribeFounding.Result> {
     }
 
     /**
-     * What a broker says of itself.
+     * The broker's description of itself.
      *
-     * @param broker the broker that answers
-     * @param clusterId the cluster that the broker belongs to
-     * @param freeToken present while the broker is free to found a cluster. Two answers have the same token only if the broker was free
-     *     all the time between them
-     * @param listed the brokers that answered at the broker's {@code join-addr}, sorted; empty until all addresses have answered
-     * @param founders the brokers that found the cluster together, sorted; may be empty once the cluster's metadata names them
-     * @param consensus the name of the broker's consensus plugin; empty for earlier versions
-     * @param defaultStorage the default storage plugin of the broker's cluster, or of the cluster that the broker would found; empty for earlier
-     *     versions
-     * @param acceptsAnyConsensus whether the broker has no cluster, and would found one with any consensus that another founder needs
+     * @param broker the responding broker
+     * @param clusterId the cluster that it belongs to
+     * @param freeToken present while it is free to found a cluster. Two responses have the same token only if it was free for the whole
+     *     time between them
+     * @param listed the brokers that responded at its {@code join-addr}, sorted; empty until every address has responded
+     * @param founders the brokers that found the cluster together, sorted; may be empty once they are in the cluster metadata
+     * @param consensus the name of its consensus plugin
+     * @param defaultStorage the default storage plugin of its cluster, or of the cluster that it would found
+     * @param acceptsAnyConsensus whether it has no cluster yet, and would found one with whichever consensus plugin another founder needs
      */
     public record Result(
             Founder broker,

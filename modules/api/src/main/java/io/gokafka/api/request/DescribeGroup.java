@@ -19,12 +19,12 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
      * The group.
      *
      * @param name its name
-     * @param state what it is doing
-     * @param epoch counts the changes of its members and their topics; the generation of a classic group
-     * @param members its members, by id
-     * @param type how its members share partitions
-     * @param protocolType what the members are to each other, {@code consumer} as a rule; empty when there never was a member
-     * @param protocol the assignor in use; empty when there is none
+     * @param state its state
+     * @param epoch increases when its members or their subscriptions change; for a classic group, the generation
+     * @param members its members, sorted by ID
+     * @param type its group protocol
+     * @param protocolType the members' protocol type, usually {@code consumer}; empty if it has never had a member
+     * @param protocol the assignor in use; empty if there is none
      */
     public record Result(
             String name,
@@ -39,7 +39,7 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
             members = List.copyOf(members);
         }
 
-        /** A group whose coordinator assigns. */
+        /** A group with server-side assignment. */
         public Result(String name, GroupState state, int epoch, List<Member> members) {
             this(name, state, epoch, members, GroupType.CONSUMER, "consumer", "uniform");
         }
@@ -48,13 +48,13 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
     /**
      * A member.
      *
-     * @param id its id
-     * @param clientId what it calls itself
+     * @param id its member ID
+     * @param clientId its client ID
      * @param remote its address
-     * @param epoch the group's epoch that it has reached
-     * @param topics what it wants
-     * @param assigned what it has
-     * @param more what only some members have
+     * @param epoch the group epoch that it has reached
+     * @param topics the topics that it subscribes to
+     * @param assigned its current assignment
+     * @param more details that only some members have
      */
     public record Member(
             String id,
@@ -82,13 +82,13 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
     }
 
     /**
-     * What only some members have.
+     * Details that only some members have.
      *
-     * @param instanceId the name of a static member (KIP-345)
-     * @param rack where it is
-     * @param topicPattern the regular expression of the topics that it wants
-     * @param target what it shall have, where the coordinator assigns
-     * @param classic what a member of the classic protocol has told and was told
+     * @param instanceId the instance ID of a static member (KIP-345)
+     * @param rack its rack
+     * @param topicPattern the regular expression that it subscribes with
+     * @param target its target assignment, under server-side assignment
+     * @param classic its subscription and assignment under the classic protocol
      */
     public record Details(
             Optional<String> instanceId,
@@ -96,7 +96,7 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
             Optional<String> topicPattern,
             List<TopicPartition> target,
             Optional<Classic> classic) {
-        /** None of all that. */
+        /** No details. */
         public static final Details NONE =
                 new Details(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
@@ -106,10 +106,10 @@ public record DescribeGroup(String group) implements Request<DescribeGroup.Resul
     }
 
     /**
-     * What a member of the classic protocol has told and was told; opaque to brokers. Not copied, do not change it.
+     * A classic member's subscription and assignment, which are opaque to brokers. The arrays are not copied, so do not modify them.
      *
-     * @param metadata what it wants, for the protocol in use
-     * @param assignment what the leading member has assigned to it
+     * @param metadata its subscription for the protocol in use
+     * @param assignment what the group leader assigned to it
      */
     public record Classic(byte[] metadata, byte[] assignment) {}
 }

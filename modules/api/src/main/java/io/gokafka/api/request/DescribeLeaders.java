@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Asks a broker for what only the leader of a partition knows. For brokers among themselves.
+ * Asks a broker for state that only a partition's leader has. Inter-broker only.
  *
- * @param replica the broker that {@link Leader#needsReplica} and {@link Leader#blockingBytes} speak of
- * @param confirmed whether a majority of each partition's replicas must confirm the leader after this request has arrived. A replica that is
- *     being filled confirms nothing
+ * @param replica the broker that {@link Leader#needsReplica} and {@link Leader#blockingBytes} refer to
+ * @param confirmed whether a majority of each partition's replicas must confirm the leadership after this request arrives. A replica that
+ *     is still being filled does not count
  */
 @Internal
 public record DescribeLeaders(List<Partition> partitions, BrokerId replica, boolean confirmed)
@@ -24,10 +24,12 @@ public record DescribeLeaders(List<Partition> partitions, BrokerId replica, bool
         return new Destination.ChosenBroker();
     }
 
-    /** A partition, by its topic's id. */
+    /** A partition, identified by topic ID. */
     public record Partition(UUID topicId, int partition) {}
 
-    /** The answer. A partition is missing when the broker does not lead it, or was not confirmed within two seconds. */
+    /**
+     * The leaders' state. A partition is omitted if the broker does not lead it, or if its leadership was not confirmed within two seconds.
+     */
     public record Result(List<Leader> leaders) implements Response {
         public Result {
             leaders = List.copyOf(leaders);
@@ -35,13 +37,13 @@ public record DescribeLeaders(List<Partition> partitions, BrokerId replica, bool
     }
 
     /**
-     * What the leader of a partition knows.
+     * A partition leader's state.
      *
-     * @param needsReplica whether the replica of the request votes, or is about to vote
-     * @param deletableBelow retention or a client has asked to delete the records below this offset. The deletion may not be committed yet
-     * @param recoveries the unclean elections that the log still shows, oldest first
-     * @param blockingBytes the size of the entries that the replica of the request lacks, while full disks block the commits of a tiered
-     *     partition. The leader takes no more records then. Otherwise 0
+     * @param needsReplica whether the requested replica is a voter, or is about to become one
+     * @param deletableBelow the offset below which retention or a client has requested deletion, which may not be committed yet
+     * @param recoveries the unclean elections still visible in the log, oldest first
+     * @param blockingBytes if full disks are blocking a tiered partition's commits, so that the leader accepts no more records, the size of
+     *     the entries that the requested replica is missing; otherwise 0
      */
     public record Leader(
             Partition partition,
@@ -55,11 +57,11 @@ public record DescribeLeaders(List<Partition> partitions, BrokerId replica, bool
     }
 
     /**
-     * An unclean election, or a recovery of the cluster.
+     * An unclean election or a cluster recovery.
      *
-     * @param term the first term afterwards
-     * @param offset where the log went on. Lost records may have had this offset and later ones
-     * @param time in milliseconds since 1970
+     * @param term the first term after it
+     * @param offset the offset at which the log resumed; lost records may have had this offset or later ones
+     * @param time in milliseconds since the epoch
      */
     public record Recovery(long term, long offset, long time) {}
 }

@@ -5,9 +5,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Tells how far links are. The leader of the metadata answers.
+ * Describes the progress of links. The metadata leader handles it.
  *
- * @param name one link, with its topics; fails with {@code UNKNOWN_LINK}. Empty for all links, without their topics
+ * @param name the link to describe, including its topics ({@code UNKNOWN_LINK} if it does not exist); empty for all links, without their
+ *     topics
  */
 public record DescribeLinks(Optional<String> name) implements Request<DescribeLinks.Result> {
     @Override
@@ -25,9 +26,9 @@ public record DescribeLinks(Optional<String> name) implements Request<DescribeLi
     /**
      * A link.
      *
-     * @param rateLimit in bytes a second; 0 for no limit
-     * @param topics sorted by name; topics that an ACL denies to the client are left out
-     * @param notCopied what the link leaves out, and what this cluster keeps of its own, each in a sentence or two
+     * @param rateLimit in bytes per second; 0 for no limit
+     * @param topics sorted by name; topics that an ACL hides from the client are omitted
+     * @param notCopied what the link leaves out, and what this cluster keeps instead of mirroring, each in a sentence or two
      */
     public record Link(
             LinkSummary summary,
@@ -47,24 +48,25 @@ public record DescribeLinks(Optional<String> name) implements Request<DescribeLi
         }
     }
 
-    /** How far a topic is. */
+    /** The state of a link's topic. */
     public enum State {
         /** The topic matches the link, but could not be created here. */
         NOT_COPIED,
-        /** The topic is a read-only copy. */
+        /** The topic is a read-only mirror. */
         COPYING,
-        /** The topic's promotion has begun. */
+        /** The topic is being promoted. */
         PROMOTING,
-        /** The topic is an ordinary topic. */
+        /** The topic has become an ordinary topic. */
         PROMOTED
     }
 
     /**
-     * A topic of a link.
+     * A link's topic.
      *
-     * @param note for people: why the topic is not copied or followed, what its promotion waits for, or what its promotion has lost; or empty
-     * @param partitions those of a copy whose leaders have answered
-     * @param needsOperator whether the topic's promotion cannot end by itself, or a promoted topic lacks something that the source has
+     * @param note a human-readable explanation of why the topic is not mirrored, what its promotion is waiting for, or what its promotion
+     *     lost; may be empty
+     * @param partitions the mirror's partitions whose leaders responded
+     * @param needsOperator whether the promotion cannot finish on its own, or the promoted topic is missing something that the source has
      */
     public record Topic(
             String name,

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells what the logs of the broker that answers take on its disk.
+ * Describes the disk usage of the responding broker's logs.
  *
- * @param partitions which partitions; empty for all
+ * @param partitions the partitions to describe; empty for all
  */
 public record DescribeLogs(Optional<Set<TopicPartition>> partitions) implements Request<DescribeLogs.Result> {
     public DescribeLogs {
@@ -23,10 +23,10 @@ public record DescribeLogs(Optional<Set<TopicPartition>> partitions) implements 
     /**
      * The logs.
      *
-     * @param directory where they are
-     * @param totalBytes size of the disk that holds them; -1 when unknown
-     * @param usableBytes what is free there; -1 when unknown
-     * @param logs the logs of those partitions that the broker keeps
+     * @param directory the directory that holds them
+     * @param totalBytes the size of its disk; -1 if unknown
+     * @param usableBytes the free space on that disk; -1 if unknown
+     * @param logs the logs of the requested partitions that the broker hosts
      */
     public record Result(String directory, long totalBytes, long usableBytes, List<Log> logs) implements Response {
         public Result {
@@ -38,8 +38,8 @@ public record DescribeLogs(Optional<Set<TopicPartition>> partitions) implements 
      * A log.
      *
      * @param partition the partition
-     * @param bytes what it takes
-     * @param lag how many offsets it is behind the high watermark that it knows of; 0 or more
+     * @param bytes its size on disk
+     * @param lag the number of offsets by which it trails the high watermark that it knows of; 0 or more
      */
     public record Log(TopicPartition partition, long bytes, long lag) {}
 }

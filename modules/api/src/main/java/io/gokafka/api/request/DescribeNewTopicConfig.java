@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Returns the settings that a topic would have, for a dry run of {@link CreateTopic}. Fails with {@code INVALID_CONFIG} for a wrong value.
+ * Returns the settings that a topic would have, for a dry run of {@link CreateTopic}. Fails with {@code INVALID_CONFIG} for an invalid
+ * value.
  *
- * @param topic the name that ACLs are checked for
+ * @param topic the name to check ACLs against
  * @param configs the topic's own settings
  */
 public record DescribeNewTopicConfig(String topic, Map<String, String> configs)
@@ -20,7 +21,7 @@ public record DescribeNewTopicConfig(String topic, Map<String, String> configs)
         return new Destination.AnyBroker();
     }
 
-    /** The settings, by name. */
+    /** The settings, sorted by name. */
     public record Result(List<DescribeConfig.Entry> entries) implements Response {
         public Result {
             entries = List.copyOf(entries);

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Lists the prefixes of topics that have limits, each with its use. A user with the right {@code DESCRIBE} on the cluster gets all prefixes. Another
- * user gets the prefixes whose topics a prefixed ACL lets the user describe. A broker of an earlier version answers {@link ErrorCode#UNSUPPORTED}.
+ * Lists the topic prefixes that have limits, with their usage. A user with {@code DESCRIBE} permission on the cluster sees all of them, and
+ * other users see those whose topics a prefixed ACL lets them describe.
  */
 public record DescribePrefixLimits() implements Request<DescribePrefixLimits.Result> {
     @Override
@@ -22,16 +22,18 @@ public record DescribePrefixLimits() implements Request<DescribePrefixLimits.Res
     }
 
     /**
-     * A prefix with its limits and its use. Internal topics do not count.
+     * A prefix with its limits and usage. Internal topics do not count.
      *
-     * @param prefix how the topics' names begin; empty for all topics
-     * @param limits at least one
-     * @param topics how many topics have the prefix
-     * @param partitions how many partitions those topics have
-     * @param bytes what those partitions store, as {@link PrefixLimit#MAX_BYTES} counts it; usually a few seconds old
-     * @param unmeasuredPartitions how many partitions no leader has measured in the last round. They count with their last known size, or with 0
-     * @param isFull whether the topics take no new records, because they have reached {@link PrefixLimit#MAX_BYTES}
-     * @param violations sentences that name the topics beyond the limits of retention and replication; at most ten, and one that counts the others
+     * @param prefix the topic name prefix; empty for all topics
+     * @param limits at least one limit
+     * @param topics the number of topics with the prefix
+     * @param partitions their total number of partitions
+     * @param bytes their size, as {@link PrefixLimit#MAX_BYTES} counts it; usually a few seconds old
+     * @param unmeasuredPartitions the number of partitions that no leader measured in the last round, which count with their last known
+     *     size, or 0
+     * @param isFull whether the topics reject new records because they have reached {@link PrefixLimit#MAX_BYTES}
+     * @param violations sentences naming the topics that violate the retention or replication limits; at most ten, plus one that counts the
+     *     rest
      */
     public record Prefix(
             String prefix,
@@ -47,7 +49,7 @@ public record DescribePrefixLimits() implements Request<DescribePrefixLimits.Res
             violations = List.copyOf(violations);
         }
 
-        /** A limit; empty when the limit is not set. */
+        /** The value of a limit; empty if it is not set. */
         public OptionalLong limit(PrefixLimit kind) {
             Long value = limits.get(kind);
             return value == null ? OptionalLong.empty() : OptionalLong.of(value);

@@ -24,16 +24,16 @@ public record DescribeProducers(String topic, int partition) implements Request<
     /**
      * A producer.
      *
-     * @param id its id
+     * @param id its ID
      * @param epoch its epoch
      * @param lastSequence the sequence number of its last record
-     * @param lastTimestamp the highest timestamp of its last batch, milliseconds since 1970
-     * @param coordinatorTerm the term of the coordinator that ended its last transaction here; -1 when there is none
-     * @param transactionStart the first offset of its open transaction; -1 when none is open
+     * @param lastTimestamp the highest timestamp of its last batch, in milliseconds since the epoch
+     * @param coordinatorTerm the term of the coordinator that ended its last transaction here; -1 if there is none
+     * @param transactionStart the first offset of its open transaction; -1 if none is open
      */
     public record Producer(
             long id, short epoch, int lastSequence, long lastTimestamp, int coordinatorTerm, long transactionStart) {
-        /** One without transactions. */
+        /** A producer without transactions. */
         public Producer(long id, short epoch, int lastSequence, long lastTimestamp) {
             this(id, epoch, lastSequence, lastTimestamp, -1, -1);
         }

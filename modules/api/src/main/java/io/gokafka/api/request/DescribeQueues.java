@@ -3,9 +3,10 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Tells how far the share groups are whose state a broker coordinates. Ask all brokers to get all groups.
+ * Describes the progress of the share groups whose state a broker coordinates. To get all groups, send it to every broker.
  *
- * @param maxBytes roughly how much memory the statistics may use; 0 or less for no limit. The groups that have made progress last are preferred
+ * @param maxBytes roughly how much memory the statistics may use; 0 or less for no limit. The groups that made progress most recently take
+ *     priority
  */
 public record DescribeQueues(long maxBytes) implements Request<DescribeQueues.Result> {
     /** Asks for all groups. */
@@ -19,11 +20,11 @@ public record DescribeQueues(long maxBytes) implements Request<DescribeQueues.Re
     }
 
     /**
-     * The statistics. A group whose state is changing its leader may be missing.
+     * The statistics. A group may be missing while its state's partition changes leader.
      *
-     * @param partitions those whose group and topic the client may describe
-     * @param omittedGroups how many share groups did not fit; 0 for a client that may not describe the cluster
-     * @param lacksGroups whether groups may be missing, because a coordinator was loading or busy
+     * @param partitions the partitions whose group and topic the client may describe
+     * @param omittedGroups the number of share groups that did not fit; 0 for a client that may not describe the cluster
+     * @param lacksGroups whether groups may be missing because a coordinator was loading or busy
      */
     public record Result(List<QueueFigures> partitions, int omittedGroups, boolean lacksGroups) implements Response {
         /** With the answers of all coordinators. */

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Asks a broker which replicas do not take part, though their brokers may be reached: the broker's own replicas, and the followers in
- * partitions that the broker leads.
+ * Asks a broker which replicas are out of sync even though their brokers may be reachable. This covers its own replicas and the followers
+ * of the partitions that it leads.
  *
  * @param known the version of the response that the caller already has; 0 if it has none
- * @param maxWait how long the answer is held back while the broker has nothing new to say
+ * @param maxWait how long the broker may hold the response while nothing has changed
  */
 public record DescribeReplicas(long known, Duration maxWait) implements Request<DescribeReplicas.Result> {
     @Override
@@ -19,12 +19,13 @@ public record DescribeReplicas(long known, Duration maxWait) implements Request<
     }
 
     /**
-     * What the broker says.
+     * The broker's report.
      *
-     * @param version another one whenever the broker has something else to say, also after its restart
-     * @param missing the replicas that do not take part; all others do
-     * @param ended terms that the broker was reported to lead and leads no longer, in partitions whose next leader it does not know
-     * @param moves the moving partitions that the broker leads, and whose voters have changed since the move began
+     * @param version changes whenever the report does, including across restarts
+     * @param missing the replicas that are out of sync; all others are in sync
+     * @param ended the terms in which the broker was reported as leader but has since stepped down, for partitions whose new leader it does
+     *     not know
+     * @param moves the partitions that the broker leads whose voters have changed since their move began
      */
     public record Result(long version, List<Missing> missing, List<ReportLeaders.Led> ended, List<MoveVoters> moves)
             implements Response {
@@ -46,12 +47,12 @@ public record DescribeReplicas(long known, Duration maxWait) implements Request<
     }
 
     /**
-     * Replicas of a broker that do not take part, for the same reason.
+     * One broker's replicas that are out of sync for the same reason.
      *
-     * @param topic the topic's id
-     * @param partitions the numbers of its partitions
-     * @param replica the broker that has the replicas
-     * @param reason why, for people
+     * @param topic the topic's ID
+     * @param partitions the partition numbers
+     * @param replica the broker that hosts the replicas
+     * @param reason a human-readable reason
      */
     public record Missing(UUID topic, List<Integer> partitions, BrokerId replica, String reason) {
         public Missing {
@@ -62,7 +63,7 @@ public record DescribeReplicas(long known, Duration maxWait) implements Request<
     /**
      * The voters of a moving partition. A new replica votes once it has caught up.
      *
-     * @param term the term that has these voters
+     * @param term the term in which these are the voters
      */
     public record MoveVoters(UUID topicId, int partition, long term, List<BrokerId> voters) {
         public MoveVoters {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Tells how far a restore is in the partitions that a broker leads. Only brokers may ask.
+ * Describes a restore's progress in the partitions that a broker leads. Inter-broker only.
  *
- * @param restore the restore's id
+ * @param restore the restore's ID
  */
 @Internal
 public record DescribeRestoredLogs(UUID restore) implements Request<DescribeRestoredLogs.Result> {
@@ -18,16 +18,17 @@ public record DescribeRestoredLogs(UUID restore) implements Request<DescribeRest
     }
 
     /**
-     * One partition. For a topic that the restore replaces, {@code end} is the log's end, and {@code isWhole} says that no transaction is open.
+     * One partition. For a topic that the restore replaces, {@code end} is the log's end, and {@code isWhole} means that no transaction is
+     * open.
      *
-     * @param topicId the topic's id in this cluster
+     * @param topicId the topic's ID in this cluster
      * @param partition the partition's number
      * @param end the high watermark
-     * @param isWhole whether all records are committed, and the open transactions are aborted
-     * @param problem why the last attempt has failed; empty for no failure
-     * @param needsOperator whether the problem stays until an operator acts
-     * @param abortedTransactions how many transactions were open at the backup's moment
-     * @param gap the offsets that the leader skips as soon as the metadata has noted them
+     * @param isWhole whether all records are committed and all open transactions aborted
+     * @param problem why the last attempt failed; empty if it did not
+     * @param needsOperator whether the problem persists until an operator acts
+     * @param abortedTransactions the number of transactions that were open at the time of the backup
+     * @param gap the offsets that the leader skips as soon as the metadata has recorded them
      */
     public record Log(
             UUID topicId,
@@ -49,7 +50,7 @@ public record DescribeRestoredLogs(UUID restore) implements Request<DescribeRest
      *
      * @param from the first offset
      * @param end the offset after the last one
-     * @param openTransactions how many transactions are open before the gap
+     * @param openTransactions the number of transactions that are open before the gap
      */
     public record Gap(long from, long end, int openTransactions) {}
 

@@ -4,8 +4,8 @@ import io.gokafka.api.security.Acl;
 import java.util.List;
 
 /**
- * Lists access that was taken away and not given back, so that a tool can avoid restoring it by accident. Needs {@code DESCRIBE} on the cluster.
- * Fails with {@code SECURITY_DISABLED} where security is off, and with {@link ErrorCode#UNSUPPORTED} on a broker of an earlier version.
+ * Lists access that was revoked and not granted again, so that a tool can avoid restoring it by accident. Requires {@code DESCRIBE}
+ * permission on the cluster. Fails with {@code SECURITY_DISABLED} if security is disabled.
  */
 public record DescribeRevocations() implements Request<DescribeRevocations.Result> {
     @Override
@@ -16,8 +16,8 @@ public record DescribeRevocations() implements Request<DescribeRevocations.Resul
     /**
      * What was revoked.
      *
-     * @param acls the latest 1,000 removed ACLs that allowed something, oldest first
-     * @param users the deleted users, by name
+     * @param acls the 1,000 most recently removed allow ACLs, oldest first
+     * @param users the deleted users, sorted by name
      */
     public record Result(List<Acl> acls, List<String> users) implements Response {
         public Result {

@@ -6,30 +6,29 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Gets a schema by its id or its GUID. Neither ever changes its meaning, so a client may keep the schema. Fails with
- * {@code UNKNOWN_SCHEMA} only when the registry's leader has confirmed that the schema does not exist. Below feature level 13, an unknown
- * GUID fails with {@code UNSUPPORTED}.
+ * Gets a schema by ID or GUID. Neither is ever reassigned, so clients may cache the schema. Fails with {@code UNKNOWN_SCHEMA} only after
+ * the registry's leader has confirmed that it does not exist.
  *
- * @param id 0 when a GUID is given
- * @param guid names the schema in the place of the id
+ * @param id 0 if a GUID is given
+ * @param guid identifies the schema instead of the ID
  */
 public record DescribeSchema(int id, Detail detail, Optional<UUID> guid) implements Request<DescribeSchema.Result> {
-    /** Asks by id. */
+    /** Looks up a schema by ID. */
     public DescribeSchema(int id, Detail detail) {
         this(id, detail, Optional.empty());
     }
 
-    /** Asks for the schema that a record names. */
+    /** Looks up the schema that a record refers to. */
     public DescribeSchema(SchemaKey key, Detail detail) {
         this(key.id(), detail, key.guid());
     }
 
-    /** Asks for {@link Detail#SCHEMA}. */
+    /** Looks up a schema by ID, with {@link Detail#SCHEMA}. */
     public DescribeSchema(int id) {
         this(id, Detail.SCHEMA);
     }
 
-    /** The id or the GUID. */
+    /** The ID or the GUID. */
     public SchemaKey key() {
         return guid.map(SchemaKey::of).orElseGet(() -> SchemaKey.of(id));
     }
@@ -39,23 +38,23 @@ public record DescribeSchema(int id, Detail detail, Optional<UUID> guid) impleme
         return new Destination.AnyBroker();
     }
 
-    /** How much is asked for. */
+    /** How much to return. */
     public enum Detail {
-        /** The schema and its dependencies. A broker that knows the id answers alone. */
+        /** The schema and its dependencies. A broker that knows the ID responds without contacting the leader. */
         SCHEMA,
-        /** Also the versions, as far as the answering broker knows them. The newest changes may be missing. */
+        /** Adds the versions that the responding broker knows of, which may lack the latest changes. */
         KNOWN_VERSIONS,
-        /** Also the versions, as the registry's leader confirms them. */
+        /** Adds the versions, as confirmed by the registry's leader. */
         CONFIRMED_VERSIONS
     }
 
     /**
      * The schema.
      *
-     * @param id for a GUID that an import has given several ids, the lowest id. The versions are then those of all these ids
-     * @param dependencies the directly and indirectly referenced schemas; each schema follows its own references
-     * @param versions the versions that have this id, also softly deleted ones; without the subjects that the client may not read
-     * @param guid empty in the answer of a broker that knows no GUIDs
+     * @param id its ID. If an import gave the GUID several IDs, this is the lowest, and the versions cover all of them
+     * @param dependencies the schemas that it references directly or indirectly, each listed after its own references
+     * @param versions the versions with this ID, including soft-deleted ones, but excluding subjects that the client may not read
+     * @param guid its GUID
      */
     public record Result(
             int id,
@@ -75,7 +74,7 @@ public record DescribeSchema(int id, Detail detail, Optional<UUID> guid) impleme
             this(id, schema, dependencies, versions, Optional.empty());
         }
 
-        /** This answer with other versions. */
+        /** A copy with different versions. */
         public Result withVersions(List<SchemaVersion> others) {
             return new Result(id, schema, dependencies, others, guid);
         }

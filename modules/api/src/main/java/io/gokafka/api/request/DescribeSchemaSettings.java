@@ -1,7 +1,7 @@
 package io.gokafka.api.request;
 
 /**
- * Tells the settings of a subject or of the registry. The subject need not exist.
+ * Returns the settings of a subject or of the registry. The subject need not exist.
  *
  * @param subject a subject, or {@link SchemaSettings#REGISTRY}
  */
@@ -12,9 +12,9 @@ public record DescribeSchemaSettings(String subject) implements Request<Describe
     }
 
     /**
-     * The settings that are set here, and the values in effect.
+     * The explicit settings and the effective values.
      *
-     * @param own what is set for this very subject, or for the registry
+     * @param own what is set on this subject itself, or on the registry
      */
     public record Result(SchemaSettings own, CompatibilityLevel compatibility, boolean normalize, SchemaMode mode)
             implements Response {}

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Gets one version of a subject. Fails with {@code UNKNOWN_SUBJECT} or {@code UNKNOWN_SCHEMA_VERSION}.
  *
- * @param version from 1, or {@link SchemaVersion#LATEST}
- * @param includeDeleted whether softly deleted versions count
+ * @param version 1 or more, or {@link SchemaVersion#LATEST}
+ * @param includeDeleted whether to include soft-deleted versions
  */
 public record DescribeSchemaVersion(String subject, int version, boolean includeDeleted)
         implements Request<DescribeSchemaVersion.Result> {
@@ -18,9 +18,9 @@ public record DescribeSchemaVersion(String subject, int version, boolean include
     /**
      * The version.
      *
-     * @param dependencies the directly and indirectly referenced schemas; each schema follows its own references
-     * @param referencedBy the versions whose schemas reference this version, also softly deleted ones; without the subjects that the client
-     *     may not describe
+     * @param dependencies the schemas that it references directly or indirectly, each listed after its own references
+     * @param referencedBy the versions whose schemas reference this version, including soft-deleted ones, but excluding subjects that the
+     *     client may not describe
      */
     public record Result(
             SchemaVersion version,

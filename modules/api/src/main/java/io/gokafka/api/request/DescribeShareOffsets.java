@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells how far a share group is. A group that does not exist has no offsets.
+ * Describes a share group's progress. A group that does not exist has no offsets.
  *
  * @param group the share group
- * @param partitions which partitions; all that the group has used when empty
+ * @param partitions the partitions to describe; empty for all that the group has used
  */
 public record DescribeShareOffsets(String group, Optional<List<TopicPartition>> partitions)
         implements Request<DescribeShareOffsets.Result> {
@@ -25,8 +25,9 @@ public record DescribeShareOffsets(String group, Optional<List<TopicPartition>> 
     /**
      * The statistics.
      *
-     * @param partitions by topic and partition. A named partition that the group has not used, or that does not exist, has start offset -1
-     * @param failures named partitions that the client may not describe
+     * @param partitions sorted by topic and partition. A requested partition that the group has not used, or that does not exist, has start
+     *     offset -1
+     * @param failures requested partitions that the client may not describe
      */
     public record Result(List<QueueFigures> partitions, Map<TopicPartition, Failure> failures) implements Response {
         public Result {

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * The whole cluster at a glance. The broker that answers asks the other brokers, which takes up to a few seconds when one of them is
- * silent.
- */
+/** Summarizes the whole cluster. The responding broker queries the others, which takes up to a few seconds if one is unresponsive. */
 public record DescribeStatus() implements Request<DescribeStatus.Result> {
     @Override
     public Destination.AnyBroker destination() {
@@ -20,16 +17,16 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
     /**
      * The status.
      *
-     * @param clusterId the cluster
-     * @param brokers its members, in the order of their numbers
-     * @param counts what it holds
-     * @param rates in a second, over the last few seconds
+     * @param clusterId the cluster's ID
+     * @param brokers its members, ordered by number
+     * @param counts its numbers of topics, partitions and groups
+     * @param rates traffic per second, over the last few seconds
      * @param moves the partitions that are being moved
-     * @param attention what an operator should do something about, worst first, each in a sentence or two
-     * @param balance the state of balance and repair; empty without a leader of the metadata, and until all brokers are upgraded
-     * @param links the links to other clusters; empty without a leader of the metadata
-     * @param queues the share groups that have used a partition, by name
-     * @param backups empty while the broker has no object store, and the cluster has no restore to report
+     * @param attention problems that need an operator's attention, worst first, each in a sentence or two
+     * @param balance the state of balancing and repair; empty without a metadata leader
+     * @param links the links to other clusters; empty without a metadata leader
+     * @param queues the share groups that have used a partition, sorted by name
+     * @param backups empty if the broker has no object store and the cluster has no restore to report
      */
     public record Result(
             String clusterId,
@@ -58,7 +55,7 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
                     .sum();
         }
 
-        /** When the last move will end, in seconds from now; empty while nothing is seen to move. */
+        /** The estimated seconds until the last move finishes; empty while no progress is observed. */
         public OptionalLong secondsLeftToMove() {
             return moves.stream()
                     .flatMapToLong(move -> move.secondsLeft().stream())
@@ -120,10 +117,10 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
      * A broker.
      *
      * @param version empty if it has not reported its statistics, in which case its bytes, disk and rates are 0
-     * @param replicas partitions that it keeps
-     * @param leaders partitions that it leads
-     * @param bytes what its logs take on disk
-     * @param rates in a second
+     * @param replicas the number of replicas that it hosts
+     * @param leaders the number of partitions that it leads
+     * @param bytes the size of its logs on disk
+     * @param rates its traffic per second
      */
     public record Broker(
             BrokerInfo info,
@@ -135,12 +132,12 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
             DescribeUsage.Traffic rates) {}
 
     /**
-     * What a cluster holds.
+     * Cluster-wide counts.
      *
-     * @param topics without the cluster's own
-     * @param partitions with those of the cluster's own topics
+     * @param topics excluding internal topics
+     * @param partitions including those of internal topics
      * @param withoutLeader partitions that can be neither read nor written
-     * @param underReplicated partitions that have a leader and miss a replica
+     * @param underReplicated partitions that have a leader but are missing a replica
      * @param groups consumer groups
      */
     public record Counts(int topics, int partitions, int withoutLeader, int underReplicated, int groups) {}
@@ -148,10 +145,10 @@ public record DescribeStatus() implements Request<DescribeStatus.Result> {
     /**
      * A partition that is being moved.
      *
-     * @param to the brokers that keep it afterwards
-     * @param copied bytes that its new replicas have
-     * @param total bytes that they need
-     * @param secondsLeft at the present pace, which all moves share; empty while nothing is seen to move
+     * @param to its replicas after the move
+     * @param copied the bytes that its new replicas have
+     * @param total the bytes that they need
+     * @param secondsLeft an estimate at the current rate, which all moves share; empty while no progress is observed
      */
     public record Move(
             TopicPartition partition, List<BrokerId> to, long copied, long total, OptionalLong secondsLeft) {}

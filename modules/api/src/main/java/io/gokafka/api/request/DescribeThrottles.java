@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Tells how fast brokers may copy partitions to new replicas. All rates are in bytes a second; {@link Long#MAX_VALUE} is no limit. */
+/**
+ * Describes the rates at which brokers may copy partitions to new replicas. Rates are in bytes per second, with {@link Long#MAX_VALUE} for
+ * no limit.
+ */
 public record DescribeThrottles() implements Request<DescribeThrottles.Result> {
     @Override
     public Destination.AnyBroker destination() {
@@ -13,17 +16,17 @@ public record DescribeThrottles() implements Request<DescribeThrottles.Result> {
     }
 
     /**
-     * The rates. A broker's own rate comes first, then the cluster's, then the configured one.
+     * The rates. A broker's own rate overrides the cluster's, which overrides the configured one.
      *
-     * @param configured the setting {@code move-rate} of the broker that answers; no limit while the cluster has a broker of an earlier version
-     * @param throttles what {@link AlterThrottle} has set
+     * @param configured the responding broker's {@code move-rate} setting
+     * @param throttles the rates set with {@link AlterThrottle}
      */
     public record Result(long configured, List<Throttle> throttles) implements Response {
         public Result {
             throttles = List.copyOf(throttles);
         }
 
-        /** What is set for a broker, or for the cluster when {@code broker} is empty. */
+        /** The rates set for a broker, or for the cluster if {@code broker} is empty. */
         public Throttle setFor(Optional<BrokerId> broker) {
             return throttles.stream()
                     .filter(throttle -> throttle.broker().equals(broker))
@@ -31,12 +34,12 @@ public record DescribeThrottles() implements Request<DescribeThrottles.Result> {
                     .orElse(new Throttle(broker, OptionalLong.empty(), OptionalLong.empty()));
         }
 
-        /** The rate at which a broker may send; for an empty {@code broker}, a broker without its own rate. */
+        /** The effective send rate of a broker or, if {@code broker} is empty, of any broker without its own rate. */
         public long send(Optional<BrokerId> broker) {
             return setFor(broker).send().orElse(setFor(Optional.empty()).send().orElse(configured));
         }
 
-        /** The same for receiving. */
+        /** Like {@link #send}, for the receive rate. */
         public long receive(Optional<BrokerId> broker) {
             return setFor(broker)
                     .receive()

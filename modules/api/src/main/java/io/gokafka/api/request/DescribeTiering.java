@@ -3,10 +3,10 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Tells what tiered partitions have in the object store. The partitions of a leader that does not answer are left out.
+ * Describes what tiered partitions have in the object store, omitting those whose leader does not respond.
  *
- * @param topic only this topic; empty for all topics
- * @param includesPartitions whether the answer lists partitions
+ * @param topic the topic to describe; empty for all topics
+ * @param includesPartitions whether the response lists partitions
  */
 public record DescribeTiering(String topic, boolean includesPartitions) implements Request<DescribeTiering.Result> {
     @Override
@@ -20,12 +20,12 @@ public record DescribeTiering(String topic, boolean includesPartitions) implemen
      * @param topic the topic's name
      * @param partition the partition's number
      * @param localStartOffset records below this offset are read from the object store
-     * @param tieredEndOffset the offset after the last uploaded record; 0 while the store has no record
-     * @param localBytes what the leader's log takes on its disk
+     * @param tieredEndOffset the offset after the last uploaded record; 0 if the store has no records
+     * @param localBytes the size of the leader's log on disk
      * @param remoteBytes the size of the batches in the object store
-     * @param pendingBytes about how many bytes are not uploaded yet
-     * @param lagMillis for how long a due upload has been waiting
-     * @param problem why uploads or reads fail; empty when they work
+     * @param pendingBytes roughly how many bytes have yet to be uploaded
+     * @param lagMillis how long a due upload has been waiting
+     * @param problem why uploads or reads fail; empty if they work
      */
     public record Partition(
             String topic,
@@ -41,8 +41,8 @@ public record DescribeTiering(String topic, boolean includesPartitions) implemen
     /**
      * The state of tiered storage.
      *
-     * @param partitions by topic and number
-     * @param attention what an operator should do something about; empty without the right to describe the cluster
+     * @param partitions sorted by topic and partition
+     * @param attention problems that need an operator's attention; empty without permission to describe the cluster
      */
     public record Result(List<Partition> partitions, List<String> attention) implements Response {
         public Result {

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Describes a transactional producer and its last transaction. Fails with {@code UNKNOWN_TRANSACTIONAL_ID}.
  *
- * @param transactionalId the producer's name
+ * @param transactionalId the producer's transactional ID
  */
 public record DescribeTransaction(String transactionalId) implements Request<DescribeTransaction.Result> {
     @Override
@@ -16,13 +16,13 @@ public record DescribeTransaction(String transactionalId) implements Request<Des
     }
 
     /**
-     * The producer.
+     * The producer and its transaction.
      *
-     * @param producer what it goes on as
+     * @param producer its current ID and epoch
      * @param state the state of its last transaction
-     * @param timeout after how long an open transaction is aborted
-     * @param started when the transaction began, milliseconds since 1970; -1 when none is open
-     * @param partitions what belongs to the open transaction
+     * @param timeout how long a transaction may stay open before it is aborted
+     * @param started when the transaction began, in milliseconds since the epoch; -1 if none is open
+     * @param partitions the partitions in the open transaction
      */
     public record Result(
             ProducerIdentity producer,

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the broker that answers holds and has done. Brokers ask each other for it, to tell of the whole cluster.
+ * Returns the responding broker's storage and traffic statistics. Brokers collect these from each other to report on the whole cluster.
  *
- * @param maxGroupBytes about how much memory the listed groups may take. With 0 or less, only the limit of the broker that answers applies
+ * @param maxGroupBytes roughly how much memory the listed groups may use. With 0 or less, only the responding broker's own limit applies
  */
 @Internal
 public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage.Result> {
-    /** Asks for as many groups as the broker lists. */
+    /** Asks for as many groups as the broker's own limit allows. */
     public DescribeUsage() {
         this(0);
     }
@@ -26,17 +26,17 @@ public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage
     }
 
     /**
-     * Its usage statistics.
+     * The broker's usage statistics.
      *
      * @param version its version
-     * @param uptime the time since its start, over which the traffic is counted
-     * @param disk that of its data directory
-     * @param warnings what an operator should know of it, each a sentence
+     * @param uptime the time since it started, which is the period that the traffic covers
+     * @param disk the disk of its data directory
+     * @param warnings warnings for the operator, one sentence each
      * @param logs its replicas
-     * @param traffic by topic; none for topics without any
-     * @param groups the groups that it coordinates: first those with members, then those with the latest commits
-     * @param omittedGroups how many further groups did not fit
-     * @param lacksGroups whether groups may be missing, because a coordinator was loading or busy
+     * @param traffic keyed by topic, omitting topics without traffic
+     * @param groups the groups that it coordinates: first those with members, then those that committed most recently
+     * @param omittedGroups the number of groups that did not fit
+     * @param lacksGroups whether groups may be missing because a coordinator was loading or busy
      */
     public record Result(
             String version,
@@ -83,21 +83,21 @@ public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage
     }
 
     /**
-     * A disk, in bytes. Records are refused while less than {@code reserve} is free. All are 0 when they are not known.
+     * Disk space in bytes, or all 0 if unknown. Records are rejected while less than {@code reserve} is free.
      *
-     * @param setAside what the broker has set aside instead of deleting it
+     * @param setAside the size of the data that the broker has quarantined instead of deleting
      */
     public record Disk(long total, long free, long reserve, long setAside) {
-        /** A disk on which nothing is set aside. */
+        /** A disk with no quarantined data. */
         public Disk(long total, long free, long reserve) {
             this(total, free, reserve, 0);
         }
     }
 
-    /** A replica: the bytes that it takes on disk, its first offset, the high watermark as far as it has heard, and whether it leads. */
+    /** A replica's size on disk, its log start offset, the high watermark that it knows of, and whether it is the leader. */
     public record Log(TopicPartition partition, long bytes, long start, long highWatermark, boolean leads) {}
 
-    /** Records and bytes that clients have produced, and bytes that they have fetched: in all, or in a second. */
+    /** Records and bytes produced, and bytes fetched, either in total or per second. */
     public record Traffic(double recordsIn, double bytesIn, double bytesOut) {
         /** No traffic. */
         public static final Traffic NONE = new Traffic(0, 0, 0);
@@ -108,6 +108,9 @@ public record DescribeUsage(long maxGroupBytes) implements Request<DescribeUsage
         }
     }
 
-    /** A consumer group with the number of its members, and its committed offsets. A partition that counts for the lag and has no commit has -1. */
+    /**
+     * A consumer group with its member count and committed offsets. The offset is -1 for a partition that counts toward the lag but has no
+     * commit.
+     */
     public record Group(String name, GroupState state, int members, Map<TopicPartition, Long> offsets) {}
 }

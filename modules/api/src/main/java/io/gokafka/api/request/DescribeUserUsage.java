@@ -11,7 +11,7 @@ import java.util.List;
  * <p>The statistics are kept in memory. A broker counts from startup, and forgets a user after an hour without connections and traffic.
  */
 public record DescribeUserUsage() implements Request<DescribeUserUsage.Result> {
-    /** The name under which a broker adds up the users beyond its first 1,000. */
+    /** The name under which a broker aggregates the users beyond its first 1,000. */
     public static final String OTHERS = "(others)";
 
     @Override
@@ -36,13 +36,13 @@ public record DescribeUserUsage() implements Request<DescribeUserUsage.Result> {
     /**
      * One user. Bytes are those that quotas count. The rates and the percentage cover the last 10 to 20 seconds.
      *
-     * @param name {@code ANONYMOUS} for clients without a login
-     * @param connections open connections to all ports for clients
+     * @param name {@code ANONYMOUS} for unauthenticated clients
+     * @param connections open connections across all client ports
      * @param bytesIn produced bytes
      * @param bytesOut consumed bytes
-     * @param throttled for how long the user was over a quota, on the broker where that time is longest
-     * @param bytesInRate produced bytes a second
-     * @param bytesOutRate consumed bytes a second
+     * @param throttled how long the user was over a quota, on the broker where that time is longest
+     * @param bytesInRate produced bytes per second
+     * @param bytesOutRate consumed bytes per second
      * @param throttledPercent 0 to 100: the recent share of throttled time, on the broker where that share is largest
      */
     public record User(
@@ -58,7 +58,7 @@ public record DescribeUserUsage() implements Request<DescribeUserUsage.Result> {
     /**
      * A broker that did not report its statistics.
      *
-     * @param reason for people; continues a sentence that begins with the broker's name
+     * @param reason human-readable text that continues a sentence that begins with the broker's name
      */
     public record MissingBroker(BrokerId broker, String reason) {}
 }

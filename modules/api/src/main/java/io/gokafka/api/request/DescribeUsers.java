@@ -13,7 +13,7 @@ public record DescribeUsers() implements Request<DescribeUsers.Result> {
         return new Destination.AnyBroker();
     }
 
-    /** The users, by name. */
+    /** The users, sorted by name. */
     public record Result(List<User> users) implements Response {
         public Result {
             users = List.copyOf(users);
@@ -21,12 +21,12 @@ public record DescribeUsers() implements Request<DescribeUsers.Result> {
     }
 
     /**
-     * A user. Keys are never told.
+     * A user. Keys are never returned.
      *
-     * @param name its name
-     * @param iterations of each mechanism that it has a credential for
-     * @param isSuper whether the broker that answers lets it do everything
-     * @param salts the salts of its credentials in Base64, which a SCRAM login shows to every client; none from a broker of an earlier version
+     * @param name the user's name
+     * @param iterations the iteration count of each mechanism that the user has a credential for
+     * @param isSuper whether the user is a superuser on the responding broker
+     * @param salts the credentials' salts in Base64, which a SCRAM login reveals to any client
      */
     public record User(
             String name, Map<ScramMechanism, Integer> iterations, boolean isSuper, Map<ScramMechanism, String> salts) {
@@ -41,8 +41,8 @@ public record DescribeUsers() implements Request<DescribeUsers.Result> {
         }
 
         /**
-         * A password's credentials with this user's salts. They equal the stored ones if the password is the user's. See {@link
-         * AlterUser#set}. Hashing takes some milliseconds.
+         * Derives credentials from a password and this user's salts. They equal the stored ones if the password is correct; see {@link
+         * AlterUser#set}. Hashing takes a few milliseconds.
          */
         public List<ScramCredential> credentialsOf(String password) {
             return salts.keySet().stream()

@@ -4,49 +4,48 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 
 /**
- * Which broker answers a request. A client sends the request there. Immutable.
+ * The broker to which a client must send a request. Immutable.
  *
  * @see Request#destination()
  */
 public sealed interface Destination {
-    /** Any broker answers. A broker that needs another broker for the answer forwards the request. */
+    /** Any broker, which forwards the request if necessary. */
     record AnyBroker() implements Destination {}
 
-    /** Each broker answers for itself. The sender chooses one broker, or asks all brokers. */
+    /** Each broker responds for itself, so the sender picks one or queries them all. */
     record ChosenBroker() implements Destination {}
 
     /**
-     * The broker that the request names answers.
+     * The broker named in the request.
      *
      * @param id the broker
      */
     record NamedBroker(BrokerId id) implements Destination {}
 
     /**
-     * The leader of a partition answers. {@link Metadata} finds the leader. Other brokers answer {@link ErrorCode#NOT_LEADER}.
+     * A partition's leader, as found with {@link Metadata}. Other brokers respond with {@link ErrorCode#NOT_LEADER}.
      *
      * @param partition the partition
      */
     record PartitionLeader(TopicPartition partition) implements Destination {
-        /** The leader of a topic's partition, whose number counts from 0. */
+        /** The leader of a topic's partition, numbered from 0. */
         public PartitionLeader(String topic, int partition) {
             this(new TopicPartition(topic, partition));
         }
     }
 
     /**
-     * The coordinator of a consumer group answers. {@link FindCoordinator} finds the coordinator. Other brokers answer {@link
-     * ErrorCode#NOT_COORDINATOR}.
+     * A consumer group's coordinator, as found with {@link FindCoordinator}. Other brokers respond with {@link ErrorCode#NOT_COORDINATOR}.
      *
      * @param group the group's name
      */
     record GroupCoordinator(String group) implements Destination {}
 
     /**
-     * The coordinator of a transactional producer answers. {@link FindTransactionCoordinator} finds the coordinator. Other brokers answer
-     * {@link ErrorCode#NOT_COORDINATOR}.
+     * A transactional producer's coordinator, as found with {@link FindTransactionCoordinator}. Other brokers respond with {@link
+     * ErrorCode#NOT_COORDINATOR}.
      *
-     * @param transactionalId the producer's name
+     * @param transactionalId the producer's transactional ID
      */
     record TransactionCoordinator(String transactionalId) implements Destination {}
 }

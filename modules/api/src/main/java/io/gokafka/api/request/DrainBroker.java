@@ -3,11 +3,11 @@ package io.gokafka.api.request;
 import io.gokafka.api.BrokerId;
 
 /**
- * Prepares a broker for maintenance, or ends the maintenance. A drained broker hands over its leadership and keeps its replicas. Repair spares
- * a drained broker, however long the broker is down. The broker stays drained through its restarts.
+ * Puts a broker into maintenance, or takes it out. A drained broker hands over leadership but keeps its replicas, and repair does not
+ * replace them however long it is down. It stays drained across restarts.
  *
- * @param id the broker; {@code UNKNOWN_BROKER} when it is no member
- * @param cancel true to end the maintenance: leadership returns to the broker
+ * @param id the broker; {@code UNKNOWN_BROKER} if it is not a member
+ * @param cancel true to end maintenance, which returns leadership to the broker
  */
 public record DrainBroker(BrokerId id, boolean cancel) implements Request<DrainBroker.Result> {
     @Override
@@ -15,6 +15,6 @@ public record DrainBroker(BrokerId id, boolean cancel) implements Request<DrainB
         return new Destination.AnyBroker();
     }
 
-    /** The change is stored. Leadership moves in the following seconds. */
+    /** The change has been committed, and leadership moves within seconds. */
     public record Result() implements Response {}
 }

@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the preferred replica of a partition, the first of its replicas, its leader; or lets a partition go on that has lost a majority of
- * its replicas for good.
+ * Makes a partition's preferred (first) replica its leader, or recovers a partition that has permanently lost a majority of its replicas.
  *
  * @param topic the topic
- * @param partition its number
- * @param unclean whether the best replica that is left shall lead, though it may lack what was acknowledged: for partitions that have no leader and
- *     cannot elect one
- * @param needed between brokers, from the leader of the metadata, which has a majority of the cluster, to the one that shall lead: whose
- *     replicas must have told before what they have
+ * @param partition the partition
+ * @param unclean whether to elect the best remaining replica even though it may lack acknowledged records; for partitions that have no
+ *     leader and cannot elect one
+ * @param needed the brokers whose replicas must first have reported their logs. Set only when the metadata leader, which has a majority of
+ *     the cluster behind it, forwards the request to the intended leader
  */
 public record ElectLeader(String topic, int partition, boolean unclean, Optional<List<BrokerId>> needed)
         implements Request<ElectLeader.Result> {
@@ -26,7 +25,7 @@ public record ElectLeader(String topic, int partition, boolean unclean, Optional
         this(topic, partition, false);
     }
 
-    /** Elects the preferred replica, or the best that is left. */
+    /** Elects the preferred replica or, if {@code unclean}, the best remaining one. */
     public ElectLeader(String topic, int partition, boolean unclean) {
         this(topic, partition, unclean, Optional.empty());
     }
@@ -38,8 +37,8 @@ public record ElectLeader(String topic, int partition, boolean unclean, Optional
     }
 
     /**
-     * It leads. It fails with {@code ELECTION_NOT_NEEDED} when it did so before, or, if unclean, when there is a leader; with {@code
-     * PREFERRED_LEADER_NOT_AVAILABLE} when it cannot.
+     * The replica was elected. Otherwise the request fails with {@code ELECTION_NOT_NEEDED} if it was already the leader (or, for an
+     * unclean election, if there is any leader), or with {@code PREFERRED_LEADER_NOT_AVAILABLE} if it cannot lead.
      */
     public record Result() implements Response {}
 }

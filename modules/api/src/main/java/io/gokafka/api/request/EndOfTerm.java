@@ -1,13 +1,12 @@
 package io.gokafka.api.request;
 
 /**
- * Finds where the records of a term end, so that a reader sees whether what it read was replaced (KIP-320; Kafka calls it
- * OffsetForLeaderEpoch).
+ * Finds the end offset of a term, so that a consumer can detect log truncation (KIP-320, Kafka's OffsetForLeaderEpoch).
  *
  * @param topic the topic
  * @param partition the partition
- * @param currentTerm the term of the leader that the reader knows of, as in {@link Fetch.Partition}; or {@link Fetch#ANY_TERM}
- * @param term the term in question
+ * @param currentTerm the leader's term as known to the consumer, as in {@link Fetch.Partition}, or {@link Fetch#ANY_TERM}
+ * @param term the term to look up
  */
 public record EndOfTerm(String topic, int partition, long currentTerm, long term) implements Request<EndOfTerm.Result> {
     @Override
@@ -16,10 +15,10 @@ public record EndOfTerm(String topic, int partition, long currentTerm, long term
     }
 
     /**
-     * The end.
+     * The end of the term.
      *
-     * @param term the latest term up to the one asked for that has records; -1 when there is none
-     * @param endOffset the offset after that term's last record; -1 when there is none
+     * @param term the latest term with records that is not after the requested one; -1 if there is none
+     * @param endOffset the offset after that term's last record; -1 if there is none
      */
     public record Result(long term, long endOffset) implements Response {}
 }

@@ -1,16 +1,16 @@
 package io.gokafka.api.request;
 
 /**
- * Ends a transaction. The outcome is durable and replicated when the request is answered. Readers see the outcome shortly afterwards.
+ * Commits or aborts a transaction. The outcome is durable and replicated once the response arrives, and consumers see it shortly afterward.
  *
- * <p>A repetition gets the same answer. Fails with {@code INVALID_TRANSACTION_STATE} when the transaction has ended the other way, or none was
- * begun, {@code PRODUCER_FENCED} when the producer has a newer instance or its transaction was aborted as its time was up,
- * {@code CONCURRENT_TRANSACTIONS} while the producer's last transaction is being ended.
+ * <p>A retry gets the same response. Fails with {@code INVALID_TRANSACTION_STATE} if the transaction ended the other way or none was
+ * started, with {@code PRODUCER_FENCED} if the producer has a newer instance or the transaction timed out, and with {@code
+ * CONCURRENT_TRANSACTIONS} while the producer's previous transaction is still completing.
  *
- * @param transactionalId the producer's name
+ * @param transactionalId the producer's transactional ID
  * @param producer the producer
- * @param commits whether the records take effect
- * @param renews whether the producer goes on with another epoch (KIP-890): what is still on its way of this transaction cannot get into the next
+ * @param commits true to commit, false to abort
+ * @param renews whether to bump the producer's epoch (KIP-890), so that delayed requests from this transaction cannot leak into the next
  */
 public record EndTransaction(String transactionalId, ProducerIdentity producer, boolean commits, boolean renews)
         implements Request<EndTransaction.Result> {
@@ -20,9 +20,9 @@ public record EndTransaction(String transactionalId, ProducerIdentity producer, 
     }
 
     /**
-     * It has ended.
+     * The transaction has ended.
      *
-     * @param producer what the producer goes on as: the same if {@link EndTransaction#renews} was not set
+     * @param producer the ID and epoch to use from now on; unchanged unless {@link EndTransaction#renews} was set
      */
     public record Result(ProducerIdentity producer) implements Response {}
 }

@@ -3,11 +3,11 @@ package io.gokafka.api.request;
 import io.gokafka.api.stability.Internal;
 
 /**
- * Reads the positions of all groups in one partition of an internal topic. Only brokers may ask.
+ * Reads the offsets of all groups in one partition of an internal topic. Inter-broker only.
  *
  * @param kind as in {@link ExportState}
- * @param partition a partition that the answering broker leads
- * @param metadataIndex the answering broker must know the metadata up to this index
+ * @param partition a partition that the responding broker leads
+ * @param metadataIndex the index up to which that broker must have applied the metadata
  */
 @Internal
 public record ExportPartition(String kind, int partition, long metadataIndex)
@@ -18,10 +18,10 @@ public record ExportPartition(String kind, int partition, long metadataIndex)
     }
 
     /**
-     * Confirmed state.
+     * The confirmed state.
      *
-     * @param data in a format that only brokers read
+     * @param data in a format internal to the brokers
      */
-    @SuppressWarnings("ArrayRecordComponent") // bytes that are only passed on
+    @SuppressWarnings("ArrayRecordComponent") // opaque bytes that are never compared
     public record Result(byte[] data) implements Response {}
 }

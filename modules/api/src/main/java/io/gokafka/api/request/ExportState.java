@@ -1,15 +1,17 @@
 package io.gokafka.api.request;
 
 /**
- * Reads a part of a feature's state, so that another cluster can import that part. Changes nothing, except for {@link #STANDBY}. The answer has only what the client may
- * read. Fails with {@code UNSUPPORTED} when no feature has such a kind of state.
+ * Reads part of a feature's state for another cluster to import. It changes nothing, except with {@link #STANDBY}, and returns only what
+ * the client may read. Fails with {@code UNSUPPORTED} if no feature has this kind of state.
  *
  * @param kind {@code offsets}, {@code queues}, {@code group-settings}, {@code schemas}, {@code acls}, {@code quotas}, {@link #METADATA} or
  *     {@link #STANDBY}
- * @param part a group's name for the first three kinds; otherwise empty, or what an earlier answer has named
+ * @param part a group's name for the first three kinds; otherwise empty, or a part named by an earlier response
  */
 public record ExportState(String kind, String part) implements Request<ExportState.Result> {
-    /** A kind without state. The broker answers when the broker knows all metadata that was committed before the request, and fails otherwise. */
+    /**
+     * A kind without state. The request succeeds once the broker has all the metadata that was committed before it, and fails otherwise.
+     */
     public static final String METADATA = "metadata";
 
     /**
@@ -24,10 +26,10 @@ public record ExportState(String kind, String part) implements Request<ExportSta
     }
 
     /**
-     * The part.
+     * The exported part.
      *
-     * @param data in a format that only brokers read
+     * @param data in a format internal to the brokers
      */
-    @SuppressWarnings("ArrayRecordComponent") // bytes that are only passed on
+    @SuppressWarnings("ArrayRecordComponent") // opaque bytes that are never compared
     public record Result(byte[] data) implements Response {}
 }

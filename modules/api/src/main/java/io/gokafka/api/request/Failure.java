@@ -5,30 +5,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a request, or a part of one, was not carried out.
+ * Why a request, or part of one, failed.
  *
- * @param code for programs
- * @param message for people: what was wrong, what is allowed, what to do
- * @param leader the broker to ask instead, if there is one and it is known
- * @param records of a batch that was not appended because of some of its records: which ones, counted from 0; the others can be sent again
- *     without them. Empty otherwise, and where the transport does not carry it
+ * @param code the error code
+ * @param message a human-readable explanation of what was wrong, what is allowed and what to do
+ * @param leader the broker to send the request to instead, if there is one and it is known
+ * @param records if a batch was rejected because of some of its records, their zero-based indexes, so that the others can be resent without
+ *     them. Empty otherwise, or if the transport does not carry them
  */
 public record Failure(ErrorCode code, String message, Optional<BrokerInfo> leader, List<Integer> records) {
     public Failure {
         records = List.copyOf(records);
     }
 
-    /** A failure that is not about single records. */
+    /** A failure that does not concern individual records. */
     public Failure(ErrorCode code, String message, Optional<BrokerInfo> leader) {
         this(code, message, leader, List.of());
     }
 
-    /** A failure that names no other broker. */
+    /** A failure without a leader hint. */
     public static Failure of(ErrorCode code, String message) {
         return new Failure(code, message, Optional.empty());
     }
 
-    /** As an exception. */
+    /** Wraps this failure in an exception. */
     public RequestException toException() {
         return new RequestException(this);
     }

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Reads committed batches from partitions, and waits a while when there are none. When {@code anyReplica} is set, a follower answers as
- * well, up to the high watermark that the follower knows.
+ * Reads committed batches from partitions, waiting for a while if there are none. With {@code anyReplica}, a follower also serves the
+ * request, up to the high watermark that it knows.
  *
- * @param partitions what to read; each is answered
- * @param minBytes answer once there are so many bytes, 0 or more
- * @param maxBytes no more bytes than this altogether, except that one batch is returned whatever its size
+ * @param partitions the partitions to read, each of which gets a result
+ * @param minBytes respond as soon as this many bytes are available, 0 or more
+ * @param maxBytes the size limit of the whole response, except that one batch is returned regardless of its size
  * @param maxWait how long to wait for {@code minBytes}, 0 or more
- * @param anyReplica whether followers may answer
- * @param isolation which records of transactions are read
+ * @param anyReplica whether followers may serve the request
+ * @param isolation which transactional records to return
  */
 public record Fetch(
         List<Partition> partitions,
@@ -25,10 +25,10 @@ public record Fetch(
         boolean anyReplica,
         Isolation isolation)
         implements Request<Fetch.Result> {
-    /** The reader does not look at terms. */
+    /** Skips the check of the leader's term. */
     public static final long ANY_TERM = -1;
 
-    /** The same fetch for no more than so many bytes. */
+    /** A copy that fetches at most this many bytes. */
     public Fetch atMost(int bytes) {
         return maxBytes <= bytes
                 ? this
@@ -39,12 +39,12 @@ public record Fetch(
         partitions = List.copyOf(partitions);
     }
 
-    /** Reads all records, whatever becomes of their transactions. */
+    /** Reads all records, regardless of the outcome of their transactions. */
     public Fetch(List<Partition> partitions, int minBytes, int maxBytes, Duration maxWait, boolean anyReplica) {
         this(partitions, minBytes, maxBytes, maxWait, anyReplica, Isolation.READ_UNCOMMITTED);
     }
 
-    /** The leader of the first partition; any broker without partitions. Send one request for the partitions of each leader. */
+    /** The first partition's leader, or any broker if there are no partitions. Send one request per leader. */
     @Override
     public Destination destination() {
         if (partitions.isEmpty()) {
@@ -55,26 +55,26 @@ public record Fetch(
     }
 
     /**
-     * What to read of one partition.
+     * What to read from one partition.
      *
      * @param topic the topic
      * @param partition the partition, from 0
-     * @param offset the first offset wanted; the answer begins with the batch that contains it
-     * @param maxBytes no more bytes of this partition than this, except for a first batch
-     * @param term the term of the leader that the reader knows of: an older one is answered with {@code FENCED_TERM}, a newer one
-     *     with {@code UNKNOWN_TERM} (KIP-320); or {@link #ANY_TERM}
+     * @param offset the first offset to read; the response starts with the batch that contains it
+     * @param maxBytes the size limit for this partition, which a first batch may exceed
+     * @param term the leader's term as known to the consumer, or {@link #ANY_TERM}. An older term fails with {@code FENCED_TERM}, and a
+     *     newer one with {@code UNKNOWN_TERM} (KIP-320)
      */
     public record Partition(String topic, int partition, long offset, int maxBytes, long term) {
-        /** A reader that does not look at terms. */
+        /** Reads without checking the leader's term. */
         public Partition(String topic, int partition, long offset, int maxBytes) {
             this(topic, partition, offset, maxBytes, ANY_TERM);
         }
     }
 
     /**
-     * What there is, in the order of the request.
+     * The results, in request order.
      *
-     * <p>Close it: the slices may hold files.
+     * <p>The caller must close it, because the slices may hold files open.
      */
     public record Result(List<PartitionResult> partitions) implements Response, AutoCloseable {
         public Result {
@@ -93,19 +93,19 @@ public record Fetch(
     }
 
     /**
-     * What there is of one partition.
+     * The result for one partition.
      *
      * @param topic the topic
      * @param partition the partition
-     * @param failure why there is nothing, if so
+     * @param failure why the partition could not be read, if so
      * @param highWatermark the offset after the last committed record; -1 after a failure
-     * @param logStartOffset the first offset that there is; -1 after a failure
-     * @param records whole batches, the control batches of transactions among them; may be empty
-     * @param lastStableOffset the offset up to which all transactions have ended and all records are due ({@code delivery.delay.ms}), at most
-     *     the high watermark; -1 after a failure
-     * @param aborted with {@link Isolation#READ_COMMITTED}, the aborted transactions that have records among these, by their first offsets;
-     *     some may have none
-     * @param topicId which topic of this name was read; empty after a failure, and from earlier versions
+     * @param logStartOffset the log start offset; -1 after a failure
+     * @param records whole batches, including control batches; may be empty
+     * @param lastStableOffset the offset up to which all transactions have ended and all records are due ({@code delivery.delay.ms}), at
+     *     most the high watermark; -1 after a failure
+     * @param aborted with {@link Isolation#READ_COMMITTED}, the aborted transactions that may have records among these batches, sorted by
+     *     first offset
+     * @param topicId the ID of the topic that was read; empty after a failure
      */
     public record PartitionResult(
             String topic,
@@ -121,7 +121,7 @@ public record Fetch(
             aborted = List.copyOf(aborted);
         }
 
-        /** Without the topic's id. */
+        /** Without the topic's ID. */
         public PartitionResult(
                 String topic,
                 int partition,
@@ -143,7 +143,7 @@ public record Fetch(
                     Optional.empty());
         }
 
-        /** Of a partition without open or aborted transactions. */
+        /** A result for a partition without open or aborted transactions. */
         public PartitionResult(
                 String topic,
                 int partition,

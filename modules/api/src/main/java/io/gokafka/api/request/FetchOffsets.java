@@ -7,23 +7,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Returns the committed offsets of a group.
+ * Returns a group's committed offsets.
  *
  * @param group the group; an unknown one has no offsets
- * @param partitions which partitions; empty for all
- * @param member the member that asks: refused when the group does not know it or its epoch is another; empty: anybody
- * @param stable whether offsets are held back while a transaction that changes them is open: the answer names those
+ * @param partitions the partitions; empty for all
+ * @param member the calling member, if any. The request is rejected if the group does not know it or its epoch differs
+ * @param stable whether to withhold offsets that an open transaction is changing; the response lists their partitions
  */
 public record FetchOffsets(
         String group, Optional<List<TopicPartition>> partitions, Optional<CommitOffsets.Member> member, boolean stable)
         implements Request<FetchOffsets.Result> {
-    /** The offsets as they are, whatever transactions are open. */
+    /** Fetches the current offsets, regardless of open transactions. */
     public FetchOffsets(
             String group, Optional<List<TopicPartition>> partitions, Optional<CommitOffsets.Member> member) {
         this(group, partitions, member, false);
     }
 
-    /** Anybody may ask. */
+    /** Fetches offsets without checking membership. */
     public FetchOffsets(String group, Optional<List<TopicPartition>> partitions) {
         this(group, partitions, Optional.empty());
     }
@@ -34,10 +34,10 @@ public record FetchOffsets(
     }
 
     /**
-     * The offsets of those partitions that have any.
+     * The offsets of the partitions that have one.
      *
      * @param offsets the offsets
-     * @param unstable partitions whose offsets a transaction is about to change, when stable ones were asked for: ask again
+     * @param unstable if stable offsets were requested, the partitions whose offsets an open transaction is changing; retry for these
      */
     public record Result(Map<TopicPartition, CommittedOffset> offsets, Set<TopicPartition> unstable)
             implements Response {
@@ -46,7 +46,7 @@ public record FetchOffsets(
             unstable = Copies.of(unstable);
         }
 
-        /** All are stable. */
+        /** A result in which all offsets are stable. */
         public Result(Map<TopicPartition, CommittedOffset> offsets) {
             this(offsets, Set.of());
         }

@@ -1,8 +1,8 @@
 package io.gokafka.api.request;
 
 /**
- * Whether a group that the client may not describe has offsets of a topic. A redrive would give such a group its records a second time. Needs write
- * on the topic, and names no group.
+ * Checks whether a group that the client may not describe has offsets in a topic, since a redrive would deliver records to such a group
+ * twice. Requires write permission on the topic, and reveals no group names.
  */
 public record FindHiddenReaders(String topic) implements Request<FindHiddenReaders.Result> {
     @Override
@@ -10,6 +10,6 @@ public record FindHiddenReaders(String topic) implements Request<FindHiddenReade
         return new Destination.AnyBroker();
     }
 
-    /** The answer, by the brokers' latest statistics. */
+    /** The result, based on the brokers' latest statistics. */
     public record Result(boolean found) implements Response {}
 }

@@ -3,7 +3,7 @@ package io.gokafka.api.request;
 import io.gokafka.api.stability.Internal;
 
 /**
- * Tells whether a broker sees an object in a store. Only brokers may ask.
+ * Checks whether a broker can see an object in a store. Inter-broker only.
  *
  * @param store the URL of an object store; empty for the brokers' {@code object-store}
  * @param key the object's key
@@ -11,7 +11,7 @@ import io.gokafka.api.stability.Internal;
  */
 @Internal
 public record FindObject(String store, String key, String content) implements Request<FindObject.Result> {
-    /** For an object with any content. */
+    /** Looks for an object with any content. */
     public FindObject(String store, String key) {
         this(store, key, "");
     }
@@ -22,9 +22,9 @@ public record FindObject(String store, String key, String content) implements Re
     }
 
     /**
-     * The answer of the store.
+     * The result of the lookup.
      *
-     * @param exists whether the object is there
+     * @param exists whether the object exists
      */
     public record Result(boolean exists) implements Response {}
 }

@@ -1,11 +1,11 @@
 package io.gokafka.api.request;
 
 /**
- * Finds the version of a subject that has a schema. White space does not count. Fails with {@code UNKNOWN_SUBJECT}, {@code UNKNOWN_SCHEMA}
- * or {@code INVALID_SCHEMA}.
+ * Finds the version of a subject that matches a schema, ignoring whitespace. Fails with {@code UNKNOWN_SUBJECT}, {@code UNKNOWN_SCHEMA} or
+ * {@code INVALID_SCHEMA}.
  *
- * @param normalize whether schemas count as equal when their normalized texts are equal
- * @param includeDeleted whether softly deleted versions count
+ * @param normalize whether to compare the normalized texts
+ * @param includeDeleted whether to include soft-deleted versions
  */
 public record FindSchemaVersion(String subject, SchemaDefinition schema, boolean normalize, boolean includeDeleted)
         implements Request<FindSchemaVersion.Result> {
@@ -14,6 +14,6 @@ public record FindSchemaVersion(String subject, SchemaDefinition schema, boolean
         return new Destination.AnyBroker();
     }
 
-    /** The version, and its schema as it is stored. */
+    /** The version and its stored schema. */
     public record Result(SchemaVersion version, SchemaDefinition schema) implements Response {}
 }

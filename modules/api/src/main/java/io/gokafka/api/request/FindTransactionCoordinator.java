@@ -3,10 +3,9 @@ package io.gokafka.api.request;
 import io.gokafka.api.BrokerInfo;
 
 /**
- * Finds the broker that coordinates the transactions of a producer: the leader of the producer's partition of {@code __transaction_state}.
- * Fails with {@code UNSUPPORTED} while a broker of the cluster is of a version without transactions.
+ * Finds a producer's transaction coordinator: the leader of its partition of {@code __transaction_state}.
  *
- * @param transactionalId the producer's name
+ * @param transactionalId the producer's transactional ID
  */
 public record FindTransactionCoordinator(String transactionalId) implements Request<FindTransactionCoordinator.Result> {
     @Override

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Has a partition's leader find the objects that the partition will never read. Only brokers may ask.
+ * Asks a partition's leader for the objects that the partition will never read. Inter-broker only.
  *
- * @param topicId the topic's id
+ * @param topicId the topic's ID
  * @param partition the partition's number
- * @param storedObjects how many objects the store has of the partition; -1 has the leader look in any case
- * @param agrees whether an operator accepts all recoveries and missing objects so far; the leader notes that in the store
- * @param storedDigest a hash of the ranges of the stored objects; 0 when unknown
+ * @param storedObjects the number of the partition's objects in the store; -1 forces the leader to check
+ * @param agrees whether an operator accepts all recoveries and missing objects so far, which the leader records in the store
+ * @param storedDigest a hash of the stored objects' ranges; 0 if unknown
  */
 @Internal
 public record FindUnlistedObjects(UUID topicId, int partition, long storedObjects, boolean agrees, long storedDigest)
@@ -28,12 +28,12 @@ public record FindUnlistedObjects(UUID topicId, int partition, long storedObject
     }
 
     /**
-     * The listed objects that the store lacks.
+     * The listed objects that are missing from the store.
      *
-     * @param objects how many objects are missing
-     * @param firstOffset the lowest offset in those objects
-     * @param endOffset the offset after the highest offset in those objects
-     * @param lostEndOffset the same for the records that have left the disks; 0 when the disks have all missing records
+     * @param objects the number of missing objects
+     * @param firstOffset their lowest offset
+     * @param endOffset the offset after their highest one
+     * @param lostEndOffset like {@code endOffset}, but only for records that are not on disk either; 0 if all of them are still on disk
      * @param isAccepted whether an operator has accepted the loss
      */
     public record Missing(long objects, long firstOffset, long endOffset, long lostEndOffset, boolean isAccepted) {}

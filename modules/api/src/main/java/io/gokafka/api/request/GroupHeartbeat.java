@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Joins a group, stays in it, leaves it. The coordinator assigns partitions; a member that must give some up says so once it has, and only
- * then another member receives them (the model of KIP-848).
+ * Joins, stays in or leaves a consumer group (KIP-848). The coordinator assigns the partitions, and gives one to its new owner only after
+ * the previous owner confirms that it has revoked it.
  *
  * @param group the group
- * @param memberId chosen by the member, unique, the same as long as it lives
- * @param memberEpoch 0 to join, -1 to leave, -2 to leave for a moment, else what the last answer said
- * @param rebalanceTimeout how long the member may take to give up partitions; read when joining
- * @param topics the topics it wants, complete; required when joining unless there is a pattern, empty when unchanged
- * @param owned the partitions it has now, complete; required when joining, empty when unchanged
- * @param extras what most members do without
+ * @param memberId a unique ID that the member chooses and keeps for its lifetime
+ * @param memberEpoch 0 to join, -1 to leave, -2 to leave temporarily; otherwise the epoch from the last response
+ * @param rebalanceTimeout how long the member may take to revoke partitions; used only when joining
+ * @param topics the complete subscription; required when joining unless there is a pattern, and empty if unchanged
+ * @param owned all partitions that the member currently owns; required when joining, and empty if unchanged
+ * @param extras optional fields that most members do not need
  */
 public record GroupHeartbeat(
         String group,
@@ -26,13 +26,13 @@ public record GroupHeartbeat(
         Optional<List<TopicPartition>> owned,
         Extras extras)
         implements Request<GroupHeartbeat.Result> {
-    /** Epoch of a member that joins. */
+    /** The epoch with which a member joins. */
     public static final int JOIN = 0;
 
-    /** Epoch of a member that leaves. */
+    /** The epoch with which a member leaves. */
     public static final int LEAVE = -1;
 
-    /** Epoch of a static member that leaves and will be back before its session ends: nothing is assigned anew until then. */
+    /** The epoch with which a static member leaves temporarily. Its partitions are not reassigned unless its session times out. */
     public static final int LEAVE_FOR_A_MOMENT = -2;
 
     /** A member without extras. */
@@ -52,30 +52,30 @@ public record GroupHeartbeat(
     }
 
     /**
-     * What most members do without; each is empty when there is none or when it has not changed.
+     * Optional fields, each of which is empty if absent or unchanged.
      *
-     * @param instanceId the name of a static member (KIP-345)
-     * @param rack where it is
-     * @param topicPattern a regular expression in the syntax of RE2/J (that of {@link java.util.regex} without look-around and
-     *     back references) that the whole name of a wanted topic matches; empty text: none any more
-     * @param assignor who shall assign: {@code uniform} or {@code range}
+     * @param instanceId the instance ID of a static member (KIP-345)
+     * @param rack the member's rack
+     * @param topicPattern a regular expression that must match a topic's whole name, in RE2/J syntax ({@link java.util.regex} without
+     *     lookaround and backreferences); an empty string removes the pattern
+     * @param assignor the server-side assignor: {@code uniform} or {@code range}
      */
     public record Extras(
             Optional<String> instanceId,
             Optional<String> rack,
             Optional<String> topicPattern,
             Optional<String> assignor) {
-        /** None of all that. */
+        /** No optional fields. */
         public static final Extras NONE =
                 new Extras(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
-     * What the member has to do.
+     * The coordinator's instructions for the member.
      *
-     * @param memberEpoch its epoch from now on
-     * @param heartbeatInterval when to send the next one at the latest
-     * @param assignment the partitions that it may have now, complete; empty when unchanged
+     * @param memberEpoch its new epoch
+     * @param heartbeatInterval the maximum time until its next heartbeat
+     * @param assignment all partitions that it may own now; empty if unchanged
      */
     public record Result(int memberEpoch, Duration heartbeatInterval, Optional<List<TopicPartition>> assignment)
             implements Response {}

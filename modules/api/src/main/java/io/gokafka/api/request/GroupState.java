@@ -1,15 +1,15 @@
 package io.gokafka.api.request;
 
-/** What a group is doing. */
+/** The state of a group. */
 public enum GroupState {
     /** It has offsets but no members. */
     EMPTY,
-    /** Its members are still changing over to a new assignment. */
+    /** Its members are still converging on a new assignment. */
     RECONCILING,
-    /** All members have what they shall have. */
+    /** Every member has its target assignment. */
     STABLE,
-    /** A classic group waits for its members to join again. */
+    /** A classic group is waiting for its members to rejoin. */
     PREPARING_REBALANCE,
-    /** A classic group waits for the assignment that its leading member makes. */
+    /** A classic group is waiting for its leader's assignment. */
     COMPLETING_REBALANCE
 }

@@ -4,11 +4,11 @@ import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
- * Has a coordinator of transactions hold commits back for a few seconds, or end that. Only brokers may ask.
+ * Makes a transaction coordinator pause commits for a few seconds, or resume them. Inter-broker only.
  *
- * @param partition of {@code __transaction_state}, which the answering broker leads
- * @param id names the hold
- * @param releases whether the hold ends
+ * @param partition a partition of {@code __transaction_state} that the responding broker leads
+ * @param id identifies the hold
+ * @param releases whether to release the hold
  */
 @Internal
 public record HoldCommits(int partition, UUID id, boolean releases) implements Request<HoldCommits.Result> {
@@ -18,10 +18,11 @@ public record HoldCommits(int partition, UUID id, boolean releases) implements R
     }
 
     /**
-     * Confirmed state. No transaction was committed between two equal answers. After a hold, all earlier commits have their markers.
+     * The confirmed state. If two responses are equal, no transaction was committed between them. Once commits are paused, all earlier ones
+     * have their markers.
      *
-     * @param term in which the coordinator leads
-     * @param commits counts the decisions to commit
+     * @param term the coordinator's term
+     * @param commits the number of commit decisions so far
      */
     public record Result(long term, long commits) implements Response {}
 }

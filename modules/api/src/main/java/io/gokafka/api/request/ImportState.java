@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Stores a part of another cluster's state on the broker that owns that part here. Only brokers may ask. The request can be repeated. A broker
- * refuses state that was read before other state that the broker has seen, and state of promoted topics.
+ * Stores part of another cluster's state on the broker that owns that part here. Inter-broker only, and idempotent. The broker rejects
+ * state that is older than what it has already seen, and the state of promoted topics.
  *
  * @param kind as in {@link ExportState}
  * @param part as in {@link ExportState}
- * @param data in a format that only brokers read
- * @param topicIds the ids that the data's topics have here
- * @param term in which the sender leads the metadata
- * @param round counts the sender's readings of the other cluster
+ * @param data in a format internal to the brokers
+ * @param topicIds the local IDs of the data's topics
+ * @param term the sender's term as metadata leader
+ * @param round counts how often the sender has read from the other cluster
  */
-@SuppressWarnings("ArrayRecordComponent") // bytes that are only passed on
+@SuppressWarnings("ArrayRecordComponent") // opaque bytes that are never compared
 @Internal
 public record ImportState(String kind, String part, byte[] data, List<UUID> topicIds, long term, long round)
         implements Request<ImportState.Result> {

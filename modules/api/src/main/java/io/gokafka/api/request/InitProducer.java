@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Gives a producer its id.
+ * Assigns a producer ID.
  *
- * <p>A transactional producer keeps its id over restarts and gets a higher epoch each time: earlier instances are refused from then on, and a
- * transaction that one of them left open is aborted first. Meanwhile the answer is {@code CONCURRENT_TRANSACTIONS}: ask again.
+ * <p>A transactional producer keeps its ID across restarts and gets a higher epoch each time, which fences its earlier instances. If one of
+ * them left a transaction open, it is aborted first; until then the request fails with {@code CONCURRENT_TRANSACTIONS} and should be
+ * retried.
  *
- * @param transactional what a transactional producer says of itself; empty for one that is idempotent only
+ * @param transactional the details of a transactional producer; empty for one that is only idempotent
  */
 public record InitProducer(Optional<Transactional> transactional) implements Request<InitProducer.Result> {
-    /** Of a producer without transactions. */
+    /** Initializes a producer without transactions. */
     public InitProducer() {
         this(Optional.empty());
     }
@@ -28,22 +29,22 @@ public record InitProducer(Optional<Transactional> transactional) implements Req
     /**
      * A transactional producer.
      *
-     * @param id the name that it keeps over restarts; not empty
-     * @param timeout after how long a transaction that is open is aborted, more than 0
-     * @param current what the producer is now, when it goes on after an error: {@code PRODUCER_FENCED} if a newer instance has taken over
+     * @param id its transactional ID, which it keeps across restarts; not empty
+     * @param timeout how long a transaction may stay open before it is aborted, greater than 0
+     * @param current its current ID and epoch, when it recovers from an error; fails with {@code PRODUCER_FENCED} if a newer instance has
+     *     taken over
      */
     public record Transactional(String id, Duration timeout, Optional<ProducerIdentity> current) {}
 
     /**
-     * The identity to put into batches.
+     * The identity to put in batches.
      *
-     * @param producerId given to nobody else
-     * @param producerEpoch the epoch to begin with
-     * @param ids how many IDs the caller may hand out, starting with this one: a broker gets a block for its clients; 0 from brokers of
-     *     a version that does not say it
+     * @param producerId a unique producer ID
+     * @param producerEpoch the initial epoch
+     * @param ids how many IDs the caller may hand out, starting with this one, since a broker gets a block for its clients
      */
     public record Result(long producerId, short producerEpoch, int ids) implements Response {
-        /** One id. */
+        /** A single ID. */
         public Result(long producerId, short producerEpoch) {
             this(producerId, producerEpoch, 1);
         }

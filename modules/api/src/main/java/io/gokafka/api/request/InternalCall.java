@@ -3,11 +3,11 @@ package io.gokafka.api.request;
 import io.gokafka.api.stability.Internal;
 
 /**
- * Carries a request that only brokers send each other. A transport passes the name and the bytes on unchanged, and never repeats the call. The
- * names and their formats are no API. A broker that does not know the name answers {@link ErrorCode#UNSUPPORTED}.
+ * Carries an inter-broker request. A transport passes the name and bytes through unchanged, and never retries the call. The names and their
+ * formats are not a public API. A broker that does not know the name responds with {@link ErrorCode#UNSUPPORTED}.
  *
- * @param name the kind of the carried request
- * @param data the carried request; shared, and never changed
+ * @param name the type of the enclosed request
+ * @param data the enclosed request; shared, and never modified
  */
 @Internal
 public record InternalCall(String name, byte[] data) implements Request<InternalCall.Result> {
@@ -17,9 +17,9 @@ public record InternalCall(String name, byte[] data) implements Request<Internal
     }
 
     /**
-     * Carries the answer.
+     * Carries the response.
      *
-     * @param data shared, and never changed
+     * @param data shared, and never modified
      */
     public record Result(byte[] data) implements Response {}
 }

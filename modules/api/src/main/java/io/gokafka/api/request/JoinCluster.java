@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Makes a broker a member of the cluster, or brings its addresses up to date.
+ * Adds a broker to the cluster, or updates its addresses.
  *
- * @param id the broker that joins
- * @param directory identifies its data directory. A new, empty directory replaces the directory of a stopped member with the same id;
- *     any other directory is refused
+ * @param id the joining broker
+ * @param directory identifies its data directory. A new, empty directory replaces that of a stopped member with the same ID; any other
+ *     directory is rejected
  * @param endpoints its advertised addresses, by name
- * @param clusterId the cluster that the data directory belongs to, if it does already
- * @param featureLevel the newest version of {@link Feature#LEVEL} that the broker knows: a cluster that uses a newer one refuses it
- * @param rack where it stands; a cluster with brokers that know no racks leaves it out
- * @param consensus the name of its consensus plugin; a cluster with another one refuses a new data directory. Empty for earlier versions
+ * @param clusterId the cluster that the data directory already belongs to, if any
+ * @param featureLevel the newest version of {@link Feature#LEVEL} that the broker supports; a cluster that uses a newer one rejects it
+ * @param rack its rack
+ * @param consensus the name of its consensus plugin; a cluster that uses a different one rejects a new data directory
  */
 @Internal
 public record JoinCluster(
@@ -67,15 +67,14 @@ public record JoinCluster(
     }
 
     /**
-     * It is a member.
+     * The broker is a member.
      *
      * @param clusterId the cluster
-     * @param brokers all its members, the new one included
-     * @param metadataVoters the replicas that vote in the group of the cluster's metadata now: whom to ask for it
-     * @param metadataIndex index in that group's log, from 1, up to which it was committed when the broker had joined: who has less of it
-     *     does not know all that has happened before
-     * @param defaultStorage the storage plugin for a new data directory whose broker sets none. Empty for earlier versions, where that plugin is
-     *     {@code file}
+     * @param brokers all members, including the new one
+     * @param metadataVoters the current voters of the metadata log, from which to get the metadata
+     * @param metadataIndex the metadata log's commit index, starting at 1, when the broker joined; a broker that has applied less has not
+     *     yet seen everything that happened before
+     * @param defaultStorage the storage plugin for a new data directory whose broker configures none
      */
     public record Result(
             String clusterId,

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Joins a classic group, or joins again after a rebalance has begun. Answered when all members have joined or the time for it is up; one of
- * them is then told to assign ({@link SyncGroup}).
+ * Joins a classic group, or rejoins it during a rebalance. The response is sent once all members have joined or the rebalance times out,
+ * and tells one of them to compute the assignment ({@link SyncGroup}).
  *
  * @param group the group
- * @param memberId what the coordinator has called it; empty at first
- * @param instanceId its name when it is a static member (KIP-345)
- * @param memberIdRequired whether one that joins for the first time is only told its id, and joins again with it (KIP-394)
- * @param sessionTimeout without a sign of life for so long it is removed
+ * @param memberId the ID that the coordinator assigned; empty on the first join
+ * @param instanceId the instance ID of a static member (KIP-345)
+ * @param memberIdRequired whether a first join only returns an ID, with which the member must join again (KIP-394)
+ * @param sessionTimeout how long the member may be silent before it is removed
  * @param rebalanceTimeout how long the others wait for it in a rebalance
- * @param protocolType what the members are to each other, as {@code consumer}; the same for all
- * @param protocols what it can do, best first; one that all can is chosen
- * @param reason why it joins, for people; may be empty
+ * @param protocolType the protocol type, such as {@code consumer}, which must be the same for all members
+ * @param protocols the protocols that it supports, in order of preference; the group picks one that all members support
+ * @param reason a human-readable reason for joining; may be empty
  * @see <a href="https://kafka.apache.org/protocol#The_Messages_JoinGroup">JoinGroup</a>
  */
 public record JoinGroup(
@@ -40,33 +40,33 @@ public record JoinGroup(
     }
 
     /**
-     * A protocol that a member knows.
+     * A protocol that a member supports.
      *
-     * @param name its name, as that of an assignor
-     * @param metadata what the member that assigns is told; opaque to brokers. Not copied, do not change it
+     * @param name its name, such as that of an assignor
+     * @param metadata passed on to the group leader, and opaque to brokers. It is not copied, so do not modify it
      */
     public record Protocol(String name, byte[] metadata) {}
 
-    /** What came of it. */
+    /** The outcome of the join. */
     public sealed interface Result extends Response {}
 
     /**
-     * It shall join again with this id.
+     * The member must join again with this ID.
      *
-     * @param memberId its id from now on
+     * @param memberId its assigned ID
      */
     public record MemberIdRequired(String memberId) implements Result {}
 
     /**
-     * It has joined.
+     * The member has joined.
      *
-     * @param generation counts the rebalances
-     * @param protocolType that of the group
-     * @param protocol the chosen one
-     * @param leader the id of the member that assigns; empty when the coordinator does
-     * @param skipAssignment whether the one that assigns need not, because all is as before (KIP-814)
-     * @param memberId its own id
-     * @param members all members, for the one that assigns; else empty
+     * @param generation increases with each rebalance
+     * @param protocolType the group's protocol type
+     * @param protocol the selected protocol
+     * @param leader the ID of the member that computes the assignment; empty if the coordinator does
+     * @param skipAssignment whether the leader can skip the assignment because nothing has changed (KIP-814)
+     * @param memberId the member's own ID
+     * @param members all members if this is the leader; otherwise empty
      */
     public record Joined(
             int generation,
@@ -83,11 +83,11 @@ public record JoinGroup(
     }
 
     /**
-     * A member, as the one that assigns sees it.
+     * A member, as the group leader sees it.
      *
-     * @param id its id
-     * @param instanceId its name when it is static
-     * @param metadata what it wants, for the chosen protocol
+     * @param id its ID
+     * @param instanceId its instance ID, if it is a static member
+     * @param metadata its subscription for the selected protocol
      */
     public record Member(String id, Optional<String> instanceId, byte[] metadata) {}
 }

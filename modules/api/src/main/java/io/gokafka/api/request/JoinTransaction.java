@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds partitions to a transaction, which begins with its first partition; or only asks whether the partitions were added. The change is
- * durable and replicated when the request is answered.
+ * Adds partitions to a transaction, or only verifies that they were added. A transaction begins with its first partition. The change is
+ * durable and replicated once the response arrives.
  *
- * <p>Fails with {@code PRODUCER_FENCED} when the producer has a newer instance, {@code UNKNOWN_PRODUCER} when the id is not that of the
- * transactional id, {@code CONCURRENT_TRANSACTIONS} while the producer's last transaction is being ended.
+ * <p>Fails with {@code PRODUCER_FENCED} if the producer has a newer instance, with {@code UNKNOWN_PRODUCER} if the producer ID does not
+ * match the transactional ID, and with {@code CONCURRENT_TRANSACTIONS} while the producer's previous transaction is still completing.
  *
- * @param transactionalId the producer's name
+ * @param transactionalId the producer's transactional ID
  * @param producer the producer
- * @param partitions the partitions that are written to
+ * @param partitions the partitions to write to
  * @param group a consumer group whose offsets are committed in the transaction
- * @param verifyOnly only ask: partitions that have not joined are refused with {@code INVALID_TRANSACTION_STATE}
+ * @param verifyOnly whether to only verify, in which case partitions that were not added fail with {@code INVALID_TRANSACTION_STATE}
  */
 public record JoinTransaction(
         String transactionalId,
@@ -35,10 +35,10 @@ public record JoinTransaction(
     }
 
     /**
-     * What has joined.
+     * The outcome.
      *
-     * @param number tells the transactions of one producer apart: a later one has a higher number; more than 0
-     * @param failures which partitions have not joined, and why. If there are any, none of the request joins
+     * @param number a positive number that increases with each of the producer's transactions
+     * @param failures the partitions that could not be added, and why. If there are any, none of the request's partitions is added
      */
     public record Result(long number, Map<TopicPartition, Failure> failures) implements Response {
         public Result {

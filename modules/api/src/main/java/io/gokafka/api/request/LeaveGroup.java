@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes members out of a group: they leave, or an operator removes them (KIP-345).
+ * Removes members from a group, at their own or an operator's request (KIP-345).
  *
  * @param group the group
- * @param members who leaves
+ * @param members the members to remove
  */
 public record LeaveGroup(String group, List<Member> members) implements Request<LeaveGroup.Result> {
     public LeaveGroup {
@@ -20,18 +20,18 @@ public record LeaveGroup(String group, List<Member> members) implements Request<
     }
 
     /**
-     * Who leaves.
+     * A member to remove.
      *
-     * @param id its id; may be empty when there is an instance id
-     * @param instanceId its name when it is static
-     * @param reason why, for people; may be empty
+     * @param id its member ID; may be empty if there is an instance ID
+     * @param instanceId its instance ID, if it is a static member
+     * @param reason a human-readable reason; may be empty
      */
     public record Member(String id, Optional<String> instanceId, String reason) {}
 
     /**
-     * What came of each, in the order of the request.
+     * The outcome for each member, in request order.
      *
-     * @param failures why a member is still there or was not, if so
+     * @param failures why a member could not be removed or was not found, if so
      */
     public record Result(List<Optional<Failure>> failures) implements Response {
         public Result {

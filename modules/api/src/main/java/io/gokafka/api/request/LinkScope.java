@@ -3,14 +3,14 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * What a link copies. In a pattern, {@code *} stands for any characters. The source's internal topics are never copied.
+ * What a link mirrors. In a pattern, {@code *} matches any characters. The source's internal topics are never mirrored.
  *
- * @param topics patterns of the topics; 1 to 1,000
- * @param excludedTopics patterns of the topics that are left out
- * @param groups patterns of the consumer groups and share groups whose offsets and settings are copied; empty for no group
- * @param replicationFactor of new copies; 0 for the brokers' default
- * @param skipsSchemas whether the source's schemas are left out. Needs feature level 13
- * @param overwrites whether the ACLs, quotas and settings that were made here follow the source too. Needs feature level 13
+ * @param topics 1 to 1,000 topic patterns
+ * @param excludedTopics patterns of topics to exclude
+ * @param groups patterns of the consumer groups and share groups whose offsets and settings are copied; empty for none
+ * @param replicationFactor the replication factor of new mirror topics; 0 for the brokers' default
+ * @param skipsSchemas whether to leave out the source's schemas
+ * @param overwrites whether the source also overwrites ACLs, quotas and settings that were set locally
  */
 public record LinkScope(
         List<String> topics,
@@ -27,7 +27,7 @@ public record LinkScope(
         groups = List.copyOf(groups);
     }
 
-    /** With the source's schemas, and without overwriting. */
+    /** A scope that includes the source's schemas and overwrites nothing. */
     public LinkScope(
             List<String> topics,
             List<String> excludedTopics,
@@ -38,7 +38,7 @@ public record LinkScope(
         this(topics, excludedTopics, groups, copiesAcls, copiesQuotas, replicationFactor, false, false);
     }
 
-    /** These topics with all groups and schemas, and without ACLs and quotas. */
+    /** A scope with these topics and all groups and schemas, but no ACLs or quotas. */
     public static LinkScope ofTopics(String... patterns) {
         return new LinkScope(List.of(patterns), List.of(), List.of("*"), false, false, 0);
     }

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A link at a glance. It names no topic.
+ * A summary of a link, without topic names.
  *
- * @param source the addresses of the source
- * @param copies the topics that are read-only
- * @param promoting those of the copies whose promotion has begun
- * @param promoted the topics that have become ordinary topics
+ * @param source the source's addresses
+ * @param copies the number of read-only mirror topics
+ * @param promoting how many of them are being promoted
+ * @param promoted the number of topics that have become ordinary topics
  * @param stoppedPartitions partitions that copy nothing until an operator acts
- * @param failingPartitions partitions that have no leader here, or get no answer from the source, and go on by themselves
- * @param lag offsets that the source had when it was last seen, and that the copies lack
- * @param bytesPerSecond what is copied, over the last seconds
- * @param secondsLeft until the lag is gone, at the pace of the last seconds; empty while the lag does not shrink
- * @param offsetsAgeSeconds since the offsets of all groups were last copied; empty until the present leader of the metadata has done so, and
- *     when there is nothing to copy
- * @param attention what an operator should do something about, each in a sentence or two
+ * @param failingPartitions partitions that have no local leader or get no response from the source, and will resume on their own
+ * @param lag the number of offsets by which the mirrors trail the source as last seen
+ * @param bytesPerSecond the throughput over the last few seconds
+ * @param secondsLeft the estimated time to catch up at the recent rate; empty while the lag is not shrinking
+ * @param offsetsAgeSeconds the time since all groups' offsets were last copied; empty until the current metadata leader has copied them, or
+ *     if there are none
+ * @param attention problems that need an operator's attention, each in a sentence or two
  */
 public record LinkSummary(
         String name,

@@ -4,22 +4,22 @@ import io.gokafka.api.OffsetGap;
 import java.util.List;
 
 /**
- * Finds an offset of a partition.
+ * Looks up an offset in a partition.
  *
  * @param topic the topic
  * @param partition the partition, from 0
- * @param query which offset
- * @param term the term of the leader that the client knows of, as in {@link Fetch.Partition}; or {@link Fetch#ANY_TERM}
- * @param isolation with {@link Isolation#READ_COMMITTED} the last stable offset takes the place of the high watermark
+ * @param query the offset to find
+ * @param term the leader's term as known to the client, as in {@link Fetch.Partition}, or {@link Fetch#ANY_TERM}
+ * @param isolation with {@link Isolation#READ_COMMITTED}, the last stable offset replaces the high watermark
  */
 public record ListOffsets(String topic, int partition, Query query, long term, Isolation isolation)
         implements Request<ListOffsets.Result> {
-    /** Among all records, whatever becomes of their transactions. */
+    /** Searches all records, regardless of the outcome of their transactions. */
     public ListOffsets(String topic, int partition, Query query, long term) {
         this(topic, partition, query, term, Isolation.READ_UNCOMMITTED);
     }
 
-    /** A client that does not look at terms. */
+    /** Searches all records without checking the leader's term. */
     public ListOffsets(String topic, int partition, Query query) {
         this(topic, partition, query, Fetch.ANY_TERM);
     }
@@ -29,31 +29,31 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
         return new Destination.PartitionLeader(topic, partition);
     }
 
-    /** Which offset. Later versions may add queries, so a switch over the queries needs a default. */
+    /** The offset to find. Later versions may add queries, so a switch over them needs a default. */
     public sealed interface Query {
-        /** The first that there is. */
+        /** The log start offset. */
         record Earliest() implements Query {}
 
-        /** The one after the last committed record. */
+        /** The offset after the last committed record. */
         record Latest() implements Query {}
 
         /**
-         * That of the first record of a time or later; the latest when there is none.
+         * The offset of the first record at or after a time, or the latest offset if there is none.
          *
-         * @param timestamp milliseconds since 1970
+         * @param timestamp in milliseconds since the epoch
          */
         record AtTime(long timestamp) implements Query {}
 
-        /** That of the record with the highest timestamp, the first of several (KIP-734); the latest when there is no record. */
+        /** The offset of the first record with the highest timestamp (KIP-734), or the latest offset if there are no records. */
         record MaxTimestamp() implements Query {}
 
         /** The first offset that is read from the broker's disk. Without tiered storage, that is the earliest offset. */
         record EarliestLocal() implements Query {}
 
-        /** The last offset in tiered storage; -1 when tiered storage has no record. */
+        /** The last offset in tiered storage; -1 if it holds no records. */
         record LatestTiered() implements Query {}
 
-        /** The first offset that is not uploaded yet; -1 when the topic is not tiered. */
+        /** The first offset that has not been uploaded yet; -1 if the topic is not tiered. */
         record EarliestPendingUpload() implements Query {}
     }
 
@@ -61,9 +61,10 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
      * The offset.
      *
      * @param offset the offset
-     * @param timestamp that record's timestamp, milliseconds since 1970; -1 when it was not looked at or there is no record
+     * @param timestamp that record's timestamp, in milliseconds since the epoch; -1 if it was not read or there is no record
      * @param term the term in which the record at the offset was appended; -1 when there is none
-     * @param exact whether it is that record; if not, it is one of the same batch, which the broker cannot look into
+     * @param exact whether this is exactly the requested record, rather than another in the same batch because the broker cannot read
+     *     inside it
      * @param gaps for {@link Query.Latest}, the offsets that restores have skipped in this partition, in ascending order; otherwise empty
      */
     public record Result(long offset, long timestamp, long term, boolean exact, List<OffsetGap> gaps)
@@ -77,12 +78,12 @@ public record ListOffsets(String topic, int partition, Query query, long term, I
             this(offset, timestamp, term, exact, List.of());
         }
 
-        /** The very offset. */
+        /** An exact result. */
         public Result(long offset, long timestamp, long term) {
             this(offset, timestamp, term, true);
         }
 
-        /** An offset whose term was not looked at. */
+        /** An exact result without a term. */
         public Result(long offset, long timestamp) {
             this(offset, timestamp, -1);
         }

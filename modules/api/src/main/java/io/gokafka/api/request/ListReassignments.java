@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * Lists partitions that are being moved.
  *
- * @param partitions which partitions; empty for all
+ * @param partitions the partitions to check; empty for all
  */
 public record ListReassignments(Optional<Set<TopicPartition>> partitions) implements Request<ListReassignments.Result> {
     public ListReassignments {
@@ -21,7 +21,7 @@ public record ListReassignments(Optional<Set<TopicPartition>> partitions) implem
         return new Destination.AnyBroker();
     }
 
-    /** Those that are being moved. */
+    /** The moves in progress. */
     public record Result(List<Reassignment> reassignments) implements Response {
         public Result {
             reassignments = List.copyOf(reassignments);
@@ -29,13 +29,13 @@ public record ListReassignments(Optional<Set<TopicPartition>> partitions) implem
     }
 
     /**
-     * A partition on the move.
+     * A partition that is being moved.
      *
-     * @param topic its topic
-     * @param partition its number
+     * @param topic the topic
+     * @param partition the partition
      * @param replicas all replicas, old and new
-     * @param adding those of them that are on the way in
-     * @param removing those of them that are on the way out
+     * @param adding the replicas being added
+     * @param removing the replicas being removed
      */
     public record Reassignment(
             String topic, int partition, List<BrokerId> replicas, List<BrokerId> adding, List<BrokerId> removing) {

@@ -8,26 +8,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the records that wait in one partition of a schedule topic: by due time, and then by offset. The answer has what a reader of committed records
- * could have read before the request. Needs the right to read the topic. Fails with {@code INVALID_REQUEST} for a topic without {@code schedule.target}.
+ * Lists the pending records in one partition of a schedule topic, ordered by due time and then by offset. The response reflects everything
+ * that a read-committed consumer could have read before the request. Requires read permission on the topic. Fails with {@code
+ * INVALID_REQUEST} for a topic without {@code schedule.target}.
  *
- * @param fromTime the earliest due time to list, in milliseconds since 1970
- * @param fromOffset the lowest offset to list of the records that are due exactly at {@code fromTime}
- * @param limit the most records to list, 0 to {@link #MAX_LIMIT}
- * @param key lists only the record of this key
+ * @param fromTime the earliest due time to list, in milliseconds since the epoch
+ * @param fromOffset the lowest offset to list among the records due exactly at {@code fromTime}
+ * @param limit the maximum number of records, 0 to {@link #MAX_LIMIT}
+ * @param key if present, lists only the record with this key
  */
 public record ListSchedules(
         String topic, int partition, long fromTime, long fromOffset, int limit, Optional<byte[]> key)
         implements Request<ListSchedules.Result> {
-    /** The most records in one answer. */
+    /** The maximum number of records in one response. */
     public static final int MAX_LIMIT = 10_000;
 
-    /** The first page. */
+    /** Requests the first page. */
     public ListSchedules(String topic, int partition, int limit) {
         this(topic, partition, 0, 0, limit, Optional.empty());
     }
 
-    /** The page that follows a record. */
+    /** Requests the page that follows a record. */
     public ListSchedules after(Schedule last) {
         return new ListSchedules(topic, partition, last.deliverAt(), last.offset() + 1, limit, key);
     }
@@ -54,10 +55,10 @@ public record ListSchedules(
     }
 
     /**
-     * A record that waits. The partition and the offset are those in the schedule topic.
+     * A pending record. The partition and offset refer to the schedule topic.
      *
      * @param key not copied
-     * @param deliverAt the due time, in milliseconds since 1970
+     * @param deliverAt the due time, in milliseconds since the epoch
      */
     public record Schedule(byte[] key, long deliverAt, int partition, long offset, int valueBytes) {
         @Override
@@ -77,15 +78,15 @@ public record ListSchedules(
     }
 
     /**
-     * A page of the list, and the partition's state.
+     * A page of the list, with the partition's state.
      *
-     * @param target the topic that gets the records
-     * @param waiting how many records wait in the partition; an estimate while the leader has more records than memory
-     * @param lateness for how long the earliest record has been due; zero when no record is due, and in a mirror topic
-     * @param problem why records are not delivered, with the remedy; empty when all is well
-     * @param schedules fewer than the limit when the records are large
-     * @param hasMore whether records follow this page. The page is then empty only for a limit of 0
-     * @param lastRefusal why the leader has last refused a producer's record, within ten minutes; otherwise empty
+     * @param target the topic that the records are delivered to
+     * @param waiting the number of pending records in the partition; an estimate if they do not all fit in the leader's memory
+     * @param lateness how long the earliest record has been due; zero if none is due, and in a mirror topic
+     * @param problem why records are not being delivered, with the remedy; otherwise empty
+     * @param schedules the records, which may be fewer than the limit if they are large
+     * @param hasMore whether more records follow, in which case the page is empty only for a limit of 0
+     * @param lastRefusal why the leader last rejected a producer's record, if it did within ten minutes; otherwise empty
      */
     public record Result(
             String target,

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Lists the versions of one subject, without their texts. Fails with {@code UNKNOWN_SUBJECT}.
  *
- * @param includeDeleted whether softly deleted versions count
+ * @param includeDeleted whether to include soft-deleted versions
  */
 public record ListSchemaVersions(String subject, boolean includeDeleted) implements Request<ListSchemaVersions.Result> {
     @Override

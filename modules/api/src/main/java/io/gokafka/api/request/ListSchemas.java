@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists versions with their texts, sorted by subject and version, one page at a time. Only the subjects that the client may read are listed.
+ * Lists versions with their texts, sorted by subject and version, one page at a time. Only the subjects that the client may read are
+ * listed.
  *
- * @param prefix what the subjects' names begin with; empty for all
- * @param includeDeleted whether softly deleted versions count
- * @param latestOnly whether only the latest version of each subject is listed
- * @param after the {@link Result#next} of the page before; empty for the first page
+ * @param prefix the subject name prefix; empty for all
+ * @param includeDeleted whether to include soft-deleted versions
+ * @param latestOnly whether to list only the latest version of each subject
+ * @param after the {@link Result#next} of the previous page; empty for the first page
  */
 public record ListSchemas(String prefix, boolean includeDeleted, boolean latestOnly, Optional<Position> after)
         implements Request<ListSchemas.Result> {
@@ -23,14 +24,14 @@ public record ListSchemas(String prefix, boolean includeDeleted, boolean latestO
 
     /** A version and its schema. */
     public record Entry(SchemaVersion version, SchemaDefinition schema) {
-        /** The position from which a listing goes on behind this entry. */
+        /** The position from which to continue the listing after this entry. */
         public Position position() {
             return new Position(version.subject(), version.version());
         }
     }
 
     /**
-     * A page, which may be empty although more pages follow.
+     * A page, which may be empty even if more pages follow.
      *
      * @param next the value of {@code after} for the next page; empty on the last page
      */

@@ -4,7 +4,7 @@ import io.gokafka.api.stability.Internal;
 import java.util.List;
 
 /**
- * Reads the stored states of a share group. Only brokers may ask.
+ * Reads the stored states of a share group. Inter-broker only.
  *
  * @param group the share group
  */

@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * Lists the subjects that the client may describe, sorted by name, one page at a time.
  *
- * @param prefix what the names begin with; empty for all
- * @param includeDeleted whether softly deleted versions, and subjects that have only such versions, count
- * @param after the {@link Result#next} of the page before; empty for the first page
+ * @param prefix the subject name prefix; empty for all
+ * @param includeDeleted whether to include soft-deleted versions, and subjects that have no others
+ * @param after the {@link Result#next} of the previous page; empty for the first page
  */
 public record ListSubjects(String prefix, boolean includeDeleted, String after)
         implements Request<ListSubjects.Result> {
@@ -18,7 +18,7 @@ public record ListSubjects(String prefix, boolean includeDeleted, String after)
     }
 
     /**
-     * A page, which may be empty although more pages follow.
+     * A page, which may be empty even if more pages follow.
      *
      * @param next the value of {@code after} for the next page; empty on the last page
      */
@@ -31,7 +31,7 @@ public record ListSubjects(String prefix, boolean includeDeleted, String after)
     /**
      * A subject.
      *
-     * @param latest the highest version that is not deleted. When all versions are softly deleted, the highest of these
+     * @param latest the highest version that is not deleted, or the highest of all if every version is soft-deleted
      * @param compatibility the level in effect: the subject's own, or else the registry's
      * @param mode the mode in effect
      */

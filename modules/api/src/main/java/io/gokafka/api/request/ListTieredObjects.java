@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Lists the next objects that a pinned log has in tiered storage. Only brokers may ask.
+ * Lists the next objects that a pinned log has in tiered storage. Inter-broker only.
  *
- * @param attempt names the pins
- * @param topicId the topic's id
+ * @param attempt identifies the pins
+ * @param topicId the topic's ID
  * @param partition the partition's number
- * @param from an offset from the noted start to below the noted end of the tiered records
- * @param keepsIndexes whether an index is listed in the place of its objects
+ * @param from an offset between the recorded start (inclusive) and end (exclusive) of the tiered records
+ * @param keepsIndexes whether to list an index instead of its objects
  */
 @Internal
 public record ListTieredObjects(UUID attempt, UUID topicId, int partition, long from, boolean keepsIndexes)
@@ -27,9 +27,9 @@ public record ListTieredObjects(UUID attempt, UUID topicId, int partition, long 
     }
 
     /**
-     * Some objects.
+     * The next objects.
      *
-     * @param objects in the order of their offsets; the first has the asked offset
+     * @param objects in offset order, starting with the one that contains the requested offset
      */
     public record Result(List<TieredObject> objects) implements Response {
         public Result {

@@ -3,11 +3,11 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Lists the transactional producers that the broker which answers coordinates. Brokers of earlier versions always list all producers. Just after a
- * change of coordinator, two brokers may list the same producer.
+ * Lists the transactional producers that the responding broker coordinates. Just after a coordinator change, two brokers may list the same
+ * producer.
  *
- * @param openOnly lists only the producers that have an open transaction
- * @param maxBytes about how much memory the list may take; 0 or less for no limit. The oldest open transactions are preferred
+ * @param openOnly whether to list only producers with an open transaction
+ * @param maxBytes roughly how much memory the list may use; 0 or less for no limit. The oldest open transactions take priority
  */
 public record ListTransactions(boolean openOnly, long maxBytes) implements Request<ListTransactions.Result> {
     /** Asks for all producers. */
@@ -37,12 +37,12 @@ public record ListTransactions(boolean openOnly, long maxBytes) implements Reque
     }
 
     /**
-     * A producer, and what its last transaction is doing.
+     * A producer and the state of its last transaction.
      *
-     * @param transactionalId its name
-     * @param producerId its id
+     * @param transactionalId its transactional ID
+     * @param producerId its producer ID
      * @param state the transaction's state
-     * @param started when it began, milliseconds since 1970; -1 when none is open
+     * @param started when the transaction began, in milliseconds since the epoch; -1 if none is open
      */
     public record Transaction(String transactionalId, long producerId, TransactionState state, long started) {}
 }

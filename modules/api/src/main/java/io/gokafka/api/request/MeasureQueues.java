@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks the leader of partitions for the share group statistics that are not in the stored state. Only brokers may ask.
+ * Asks a partition leader for the share group statistics that are not in the stored state. Inter-broker only.
  *
  * @param queues partitions that the broker leads
  */
@@ -34,8 +34,8 @@ public record MeasureQueues(List<Queue> queues) implements Request<MeasureQueues
      * @param inFlight see {@link QueueFigures#inFlight}
      * @param oldestTimestamp see {@link QueueFigures#oldestTimestamp}
      * @param delayed see {@link QueueFigures#delayed}
-     * @param dropped see {@link QueueFigures#dropped}; -1 also when the leader has not loaded the queue
-     * @param expired see {@link QueueFigures#expired}; -1 also when the leader has not loaded the queue
+     * @param dropped see {@link QueueFigures#dropped}; also -1 if the leader has not loaded the queue
+     * @param expired see {@link QueueFigures#expired}; also -1 if the leader has not loaded the queue
      * @param keyWaits see {@link QueueFigures#keyWaits}
      */
     public record Measure(

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Describes the cluster and topics, as far as the broker that answers has heard of them.
+ * Describes the cluster and its topics, as far as the responding broker knows them.
  *
- * @param topics names; one that does not exist is among the answer's failures
- * @param allTopics all topics instead
- * @param create create the named topics that do not exist, where the configuration allows it
- * @param topicIds topics by their ids, besides the named ones
+ * @param topics topic names; those that do not exist appear among the response's failures
+ * @param allTopics whether to describe all topics instead
+ * @param create whether to create missing topics, if the configuration allows it
+ * @param topicIds further topics, identified by ID
  */
 public record Metadata(List<String> topics, boolean allTopics, boolean create, List<UUID> topicIds)
         implements Request<Metadata.Result> {
@@ -22,7 +22,7 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
         topicIds = List.copyOf(topicIds);
     }
 
-    /** Topics by their names. */
+    /** Requests topics by name. */
     public Metadata(List<String> topics, boolean allTopics, boolean create) {
         this(topics, allTopics, create, List.of());
     }
@@ -33,16 +33,16 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
     }
 
     /**
-     * What the broker knows.
+     * The broker's view of the cluster.
      *
-     * @param clusterId the cluster
-     * @param brokers its members, in the order of their numbers
-     * @param metadataLeader the broker that leads the cluster's metadata, if known
-     * @param metadataVoters the brokers that vote on it
-     * @param topics the topics, by name
-     * @param failures why a topic that was named is not among them, by name
-     * @param failuresById why a topic that was asked for by its id is not among them
-     * @param clusterName the setting {@code cluster.name}; empty for a cluster without a name
+     * @param clusterId the cluster's ID
+     * @param brokers its members, ordered by number
+     * @param metadataLeader the metadata leader, if known
+     * @param metadataVoters the voters of the metadata log
+     * @param topics the topics, sorted by name
+     * @param failures why a topic requested by name is missing, keyed by name
+     * @param failuresById why a topic requested by ID is missing, keyed by ID
+     * @param clusterName the {@code cluster.name} setting; empty if it is not set
      */
     public record Result(
             String clusterId,
@@ -74,7 +74,7 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
             this(clusterId, brokers, metadataLeader, metadataVoters, topics, failures, failuresById, "");
         }
 
-        /** An answer to a question that has no ids. */
+        /** An answer to a question that has no IDs. */
         public Result(
                 String clusterId,
                 List<BrokerInfo> brokers,
@@ -85,7 +85,7 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
             this(clusterId, brokers, metadataLeader, metadataVoters, topics, failures, Map.of());
         }
 
-        /** A broker by its id. */
+        /** Looks up a broker by ID. */
         public Optional<BrokerInfo> broker(BrokerId id) {
             return brokers.stream().filter(b -> b.id().equals(id)).findFirst();
         }
@@ -95,12 +95,12 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
      * A topic.
      *
      * @param name its name
-     * @param id unique for ever
-     * @param replicationFactor how many replicas a partition shall have; fewer brokers may be there now
-     * @param configs what was set for it; the rest has the cluster's defaults
-     * @param partitions in the order of their numbers
-     * @param lowestFactor where the partitions have different replication factors, the lowest, and {@code replicationFactor} is the highest;
-     *     else 0. Partitions that are being moved do not count
+     * @param id its ID, which is never reused
+     * @param replicationFactor the desired number of replicas per partition, which may exceed the current number of brokers
+     * @param configs its own settings; all others have the cluster's defaults
+     * @param partitions ordered by number
+     * @param lowestFactor if the partitions' replication factors differ, the lowest, with {@code replicationFactor} being the highest;
+     *     otherwise 0. Partitions that are being moved do not count
      */
     public record Topic(
             String name,
@@ -126,8 +126,8 @@ public record Metadata(List<String> topics, boolean allTopics, boolean create, L
      *
      * @param partition its number, from 0
      * @param leader its leader, if known
-     * @param term the term of that leader; without one, the latest term that is known, or 0
-     * @param replicas the brokers that keep it, the preferred leader first; during a move the wanted replicas, then the leaving replicas
+     * @param term the term of that leader; without one, the latest known term, or 0
+     * @param replicas the brokers that host it, preferred leader first; during a move, the target replicas followed by the departing ones
      * @param available the replicas that are in sync; a new replica counts once it has caught up
      */
     public record Partition(

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Moves a whole topic, or the replicas of a whole broker. Each partition keeps its number of replicas. The cluster begins all moves or none.
- * Answered when that is decided; {@link ListReassignments} tells what is still under way. Fails with {@code INVALID_REPLICA_ASSIGNMENT} when a
- * partition has too few brokers to go to.
+ * Moves a whole topic, or all of a broker's replicas, keeping each partition's replication factor. The cluster starts either all of the
+ * moves or none. The response does not wait for them to finish; {@link ListReassignments} shows which are still in progress. Fails with
+ * {@code INVALID_REPLICA_ASSIGNMENT} if a partition has too few eligible brokers.
  *
- * @param topic empty for all topics, internal ones too; that needs {@code from}
- * @param from the broker whose replicas are moved away; empty to spread the whole topic evenly over {@code to}
- * @param to the brokers that may get replicas; empty for all that are up, which needs {@code from}
- * @param validateOnly only say what would be moved
+ * @param topic empty for all topics, including internal ones, which requires {@code from}
+ * @param from the broker to move replicas off; empty to spread the whole topic evenly over {@code to}
+ * @param to the brokers that may receive replicas; empty for all live brokers, which requires {@code from}
+ * @param validateOnly whether to return the planned moves without starting them
  */
 public record MoveReplicas(Optional<String> topic, Optional<BrokerId> from, List<BrokerId> to, boolean validateOnly)
         implements Request<MoveReplicas.Result> {
@@ -25,7 +25,7 @@ public record MoveReplicas(Optional<String> topic, Optional<BrokerId> from, List
         return new Destination.AnyBroker();
     }
 
-    /** The moves that have begun, or would. Partitions that stay as they are do not appear. */
+    /** The moves that were started, or would be. Unchanged partitions are omitted. */
     public record Result(List<PlannedMove> moves) implements Response {
         public Result {
             moves = List.copyOf(moves);

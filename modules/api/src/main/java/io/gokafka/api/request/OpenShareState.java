@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Stores the term of a partition's leader in a share group's state, and reads the state. Only brokers may ask. Fails with {@code FENCED_TERM} when
+ * Records a partition leader's term in a share group's state, and returns the state. Inter-broker only. Fails with {@code FENCED_TERM} when
  * a newer leader has opened the state.
  *
- * @param term 0 only creates a state, for no leader
- * @param startOffset creates a state that does not exist
+ * @param term the leader's term; 0 only creates the state, without a leader
+ * @param startOffset if present, a missing state is created with this start offset
  */
 @Internal
 public record OpenShareState(ShareState.Key key, long term, OptionalLong startOffset)

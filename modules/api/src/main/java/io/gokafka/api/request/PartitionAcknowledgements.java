@@ -3,10 +3,10 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * The acknowledgements of one partition. All of them take effect, or none.
+ * The acknowledgements for one partition, which are applied atomically.
  *
  * @param partition the partition
- * @param acknowledgements in ascending order of offsets, without overlap; may be empty
+ * @param acknowledgements in ascending offset order, without overlaps; may be empty
  */
 public record PartitionAcknowledgements(SharedPartition partition, List<Acknowledgement> acknowledgements) {
     public PartitionAcknowledgements {

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Makes one step of a backup in the logs that a broker leads. Only brokers may ask.
+ * Performs one step of a backup on the logs that a broker leads. Inter-broker only.
  *
- * @param attempt names the pins
- * @param step what the broker does in the logs
- * @param logs the logs to pin; empty for the other steps. A pin of no logs pauses the broker's moves and handovers until its release
+ * @param attempt identifies the pins
+ * @param step the step to perform
+ * @param logs the logs to pin; empty for the other steps. Pinning no logs pauses the broker's moves and leadership transfers until the
+ *     release
  */
 @Internal
 public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Request<PinLogs.Result> {
@@ -22,40 +23,40 @@ public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Reques
         return new Destination.ChosenBroker();
     }
 
-    /** The steps, in their order. */
+    /** The steps, in order. */
     public enum Step {
-        /** Proves the leadership, and keeps retention and compaction from what is not stored. */
+        /** Confirms leadership, and protects records that are not backed up yet from retention and compaction. */
         PIN,
-        /** Notes the ends. Does not wait. */
+        /** Records the end offsets, without waiting. */
         NOTE,
-        /** Proves that the leadership has lasted. */
+        /** Confirms that leadership was held throughout. */
         CONFIRM,
-        /** Ends the pins. */
+        /** Releases the pins. */
         RELEASE
     }
 
     /**
-     * A log, and how far the store has that log.
+     * A log and how much of it is already in the store.
      *
-     * @param topicId the topic's id
+     * @param topicId the topic's ID
      * @param partition the partition's number
      * @param storedEnd the offset after the last stored record; 0 for none
-     * @param fingerprint of the batch before that offset
+     * @param fingerprint the fingerprint of the batch before that offset
      */
     public record Log(UUID topicId, int partition, long storedEnd, long fingerprint) {}
 
     /**
-     * A log at the moment of the backup.
+     * A log at the time of the backup.
      *
-     * @param topicId the topic's id
+     * @param topicId the topic's ID
      * @param partition the partition's number
      * @param start the log start offset
      * @param end the high watermark
      * @param tombstonesBelow compaction may have removed tombstones and markers below this offset
      * @param bytes the size of the log
-     * @param continues whether the stored records are still the beginning of this log
-     * @param tieredEnd tiered storage has the records below this offset; 0 for none
-     * @param localStart the leader's disk has the records from this offset on
+     * @param continues whether the stored records are still a prefix of this log
+     * @param tieredEnd the offset below which records are in tiered storage; 0 for none
+     * @param localStart the first offset on the leader's disk
      */
     public record Noted(
             UUID topicId,
@@ -91,9 +92,9 @@ public record PinLogs(UUID attempt, Step step, List<Log> logs) implements Reques
     }
 
     /**
-     * The step is made in all logs.
+     * The step was performed on all logs.
      *
-     * @param logs for the step NOTE
+     * @param logs the recorded logs, for {@link Step#NOTE}
      */
     public record Result(List<Noted> logs) implements Response {
         public Result {

@@ -3,12 +3,12 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Keeps balance away from partitions, or hands them back. A partition is also pinned when an operator assigns or reassigns its replicas.
- * Repair replaces a lost replica of a pinned partition, too.
+ * Excludes partitions from automatic balancing, or includes them again. A partition is also pinned when an operator assigns or reassigns
+ * its replicas. Repair still replaces a pinned partition's lost replicas.
  *
- * @param topic the topic; {@code UNKNOWN_TOPIC} when it does not exist
- * @param partitions their numbers; empty for all partitions that the topic has now
- * @param unpin true to hand the partitions back
+ * @param topic the topic; {@code UNKNOWN_TOPIC} if it does not exist
+ * @param partitions the partition numbers; empty for all of the topic's current partitions
+ * @param unpin true to unpin the partitions
  */
 public record PinPartitions(String topic, List<Integer> partitions, boolean unpin)
         implements Request<PinPartitions.Result> {
@@ -21,6 +21,6 @@ public record PinPartitions(String topic, List<Integer> partitions, boolean unpi
         return new Destination.AnyBroker();
     }
 
-    /** The change is stored. */
+    /** The change has been committed. */
     public record Result() implements Response {}
 }

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A move that the cluster has chosen for a partition.
  *
- * @param from the replicas that the partition has, or is on its way to
+ * @param from the partition's current replicas, or the target of a move in progress
  * @param to the partition's replicas after the move, the preferred leader first
  */
 public record PlannedMove(TopicPartition partition, List<BrokerId> from, List<BrokerId> to) {

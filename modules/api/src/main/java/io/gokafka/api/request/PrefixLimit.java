@@ -4,23 +4,25 @@ import io.gokafka.api.config.Quantities;
 import java.time.Duration;
 import java.util.Locale;
 
-/** What an operator can limit for the topics whose names begin with a prefix. The names are stored, so they never change. */
+/** The limits that an operator can set on the topics with a name prefix. The names are stored, so they never change. */
 public enum PrefixLimit {
-    /** The most partitions of all those topics together; 0 or more. Replicas do not count. */
+    /** The maximum total number of partitions, 0 or more. Replicas do not count. */
     MAX_PARTITIONS,
-    /** The most bytes of all those topics together, on disk and in tiered storage; 0 or more. Each partition counts once, whatever its replicas. */
+    /**
+     * The maximum total size in bytes, on disk and in tiered storage, 0 or more. Each partition counts once, regardless of its replicas.
+     */
     MAX_BYTES,
-    /** The longest {@code retention.ms} of each topic, in milliseconds; 1 or more. */
+    /** The maximum {@code retention.ms} of each topic, in milliseconds, 1 or more. */
     MAX_RETENTION,
-    /** The lowest replication factor of each topic; 1 or more. */
+    /** The minimum replication factor of each topic, 1 or more. */
     MIN_REPLICATION_FACTOR;
 
-    /** As commands and files write the limit: {@code max-partitions}. */
+    /** The limit's name in commands and files, such as {@code max-partitions}. */
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** A value of this limit as commands and files write the value: {@code 50GiB}, {@code 30d}, {@code 3}. */
+    /** Formats a value as it appears in commands and files, such as {@code 50GiB}, {@code 30d} or {@code 3}. */
     public String text(long value) {
         return switch (this) {
             case MAX_PARTITIONS, MIN_REPLICATION_FACTOR -> Long.toString(value);

@@ -8,16 +8,16 @@ import java.util.UUID;
 /**
  * Appends a batch to a partition.
  *
- * <p>With the id, epoch and sequence of an idempotent producer in its header, a batch that was appended already is answered with
- * the offset it got then, and is not appended again.
+ * <p>If its header has an idempotent producer's ID, epoch and sequence, a duplicate batch is not appended again, and the response has its
+ * original offset.
  *
- * @param topic the topic; created on first use where the configuration allows it
- * @param topicId the topic's id, if its producer named it so: another topic that has the name by now does not get the batch, the
- *     answer is {@code UNKNOWN_TOPIC_ID}, and no topic is created
+ * @param topic the topic, which is created on first use if the configuration allows it
+ * @param topicId the topic's ID, if the producer specified one. If another topic has since taken the name, the request fails with {@code
+ *     UNKNOWN_TOPIC_ID}, and no topic is created
  * @param partition the partition, from 0
- * @param acks when to answer
- * @param batch the batch; its bytes belong to the broker from now on
- * @param timeout how long to wait for {@link Acks#ALL}, more than 0; afterwards the outcome is {@code INDETERMINATE}
+ * @param acks when to respond
+ * @param batch the batch; the broker takes ownership of its bytes
+ * @param timeout how long to wait for {@link Acks#ALL}, greater than 0; after that the outcome is {@code INDETERMINATE}
  * @param transaction the transaction that the batch belongs to, if it is transactional
  */
 public record Produce(
@@ -29,13 +29,13 @@ public record Produce(
         Duration timeout,
         Optional<TransactionRef> transaction)
         implements Request<Produce.Result> {
-    /** Outside of transactions. */
+    /** Produces outside a transaction. */
     public Produce(
             String topic, Optional<UUID> topicId, int partition, Acks acks, RecordBatch batch, Duration timeout) {
         this(topic, topicId, partition, acks, batch, timeout, Optional.empty());
     }
 
-    /** To a topic by its name, whatever its id. */
+    /** Produces to a topic by name, regardless of its ID. */
     public Produce(String topic, int partition, Acks acks, RecordBatch batch, Duration timeout) {
         this(topic, Optional.empty(), partition, acks, batch, timeout);
     }
@@ -46,12 +46,12 @@ public record Produce(
     }
 
     /**
-     * The batch was taken.
+     * The batch was accepted.
      *
-     * @param baseOffset offset of its first record; -1 with {@link Acks#NONE}
-     * @param logStartOffset the first offset that the partition has
-     * @param appendTime the time that the leader has put into the batch, milliseconds since 1970, where the topic wants that
-     *     ({@code message.timestamp.type=LogAppendTime}); else -1
+     * @param baseOffset the offset of its first record; -1 with {@link Acks#NONE}
+     * @param logStartOffset the partition's log start offset
+     * @param appendTime with {@code message.timestamp.type=LogAppendTime}, the timestamp that the leader assigned, in milliseconds since
+     *     the epoch; otherwise -1
      */
     public record Result(long baseOffset, long logStartOffset, long appendTime) implements Response {
         /** A batch that keeps its producer's timestamps. */

@@ -3,11 +3,11 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Begins to turn copies into ordinary topics, or cancels that. The cluster completes a promotion by itself, whichever broker dies;
- * {@link DescribeLinks} shows how far it is. The topics of one request are promoted all or none, and are cancelled together.
- * Fails with {@code UNKNOWN_LINK}; or with {@code INVALID_REQUEST} when a pattern matches no topic, or a matching topic cannot catch up.
+ * Starts or cancels the promotion of mirror topics to ordinary topics. The cluster completes a promotion on its own even if a broker fails,
+ * and {@link DescribeLinks} shows its progress. The topics of one request are promoted or canceled atomically. Fails with {@code
+ * UNKNOWN_LINK}, or with {@code INVALID_REQUEST} if a pattern matches no topic or a matching topic cannot catch up.
  *
- * @param topics patterns of the link's topics, in which {@code *} stands for any characters; at least one
+ * @param topics at least one pattern of the link's topics, in which {@code *} matches any characters
  */
 public record PromoteTopics(String link, List<String> topics, Mode mode) implements Request<PromoteTopics.Result> {
     public PromoteTopics {
@@ -21,18 +21,18 @@ public record PromoteTopics(String link, List<String> topics, Mode mode) impleme
 
     /** What to do. */
     public enum Mode {
-        /** Waits until the copy has all of the source's records, no transaction is open, and the groups' offsets are copied. */
+        /** Waits until the mirror has all of the source's records, no transaction is open, and the groups' offsets are copied. */
         WHEN_CAUGHT_UP,
-        /** Does not wait. Records that are not copied yet are lost, and open transactions are aborted. */
+        /** Promotes immediately. Records that have not been copied yet are lost, and open transactions are aborted. */
         FORCE,
-        /** Ends a promotion that still waits. The topics stay copies. */
+        /** Cancels a pending promotion. The topics remain mirrors. */
         CANCEL
     }
 
     /**
-     * The change is stored.
+     * The change has been committed.
      *
-     * @param topics the matching topics, sorted; topics that were promoted before are included
+     * @param topics the matching topics, sorted; includes those that were already promoted
      */
     public record Result(List<String> topics) implements Response {
         public Result {

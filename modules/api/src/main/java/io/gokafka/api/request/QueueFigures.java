@@ -3,26 +3,26 @@ package io.gokafka.api.request;
 import java.util.Optional;
 
 /**
- * How far a share group is in one partition. A value is -1 when it is unknown, for example while the partition has no leader.
+ * A share group's progress in one partition. Unknown values are -1, for example while the partition has no leader.
  *
  * @param group the share group
  * @param topic the topic
  * @param partition the partition
- * @param startOffset all records before this offset are finished; -1 when the group has not used the partition
- * @param term the term of the leader that has stored the state last
- * @param lag the offsets that are not finished, those in flight included
- * @param inFlight the offsets that members hold
- * @param retried how often a record was put back for another delivery, since the group's first use of the partition
- * @param dead how many records were rejected or have used up their deliveries, since the group's first use of the partition
- * @param deadPending the dead records that wait to be written to the dead-letter topic
- * @param oldestTimestamp of the first record that is not finished, plus the topic's delay, in milliseconds since 1970;
- *     -1 also when all are finished
- * @param delayed the offsets that the topic's delay holds back; they are not part of the lag
- * @param dropped the dead records that have no dead letter, and will get none
- * @param expired the offsets that retention, compaction or an operator has deleted before they were finished
+ * @param startOffset the offset before which all records are finished; -1 if the group has not used the partition
+ * @param term the term of the leader that last stored the state
+ * @param lag the number of unfinished offsets, including those in flight
+ * @param inFlight the number of offsets that members hold
+ * @param retried the number of times that a record was released for redelivery since the group first used the partition
+ * @param dead the number of records that were rejected or reached the delivery limit since the group first used the partition
+ * @param deadPending the dead records waiting to be written to the dead-letter topic
+ * @param oldestTimestamp the timestamp of the first unfinished record plus the topic's delay, in milliseconds since the epoch; also -1 if
+ *     all are finished
+ * @param delayed the offsets that the topic's delay holds back, which are not part of the lag
+ * @param dropped the dead records that were not and will not be dead-lettered
+ * @param expired the offsets that retention, compaction or an operator deleted before they were finished
  * @param orderedByKey whether the group's {@code share.ordering.mode} is {@code key}
- * @param keyWaits the part of the waiting records that wait behind their key. Empty for an unordered queue. Also empty when not known, as
- *     while no worker fetches from the partition's leader
+ * @param keyWaits the waiting records that are blocked by their key. Empty for an unordered queue or if unknown, such as while no worker is
+ *     fetching from the partition's leader
  */
 public record QueueFigures(
         String group,
@@ -106,7 +106,7 @@ public record QueueFigures(
                 -1);
     }
 
-    /** The offsets that wait for a delivery, or -1. */
+    /** The number of offsets awaiting delivery, or -1. */
     public long waiting() {
         return lag < 0 ? -1 : Math.max(0, lag - Math.max(0, inFlight) - Math.max(0, deadPending));
     }

@@ -9,15 +9,16 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * The sums of a share group's {@link QueueFigures}. A sum is empty when a partition's value is unknown, for example while the partition has no leader.
+ * The totals of a share group's {@link QueueFigures}. A total is empty if any partition's value is unknown, for example while it has no
+ * leader.
  *
  * @param group the share group
- * @param waiting the records that wait for a delivery
+ * @param waiting the records awaiting delivery
  * @param inFlight the records that members hold
- * @param retried how often a record was put back for another delivery
- * @param dead how many records were rejected or have used up their deliveries
- * @param deadPending the dead records that wait to be written to the dead-letter topic
- * @param oldestAgeSeconds the age of the oldest record that is not finished; 0 when all are finished
+ * @param retried the number of times that a record was released for redelivery
+ * @param dead the number of records that were rejected or reached the delivery limit
+ * @param deadPending the dead records waiting to be written to the dead-letter topic
+ * @param oldestAgeSeconds the age of the oldest unfinished record; 0 if all are finished
  * @param delayed see {@link QueueFigures#delayed}
  * @param dropped see {@link QueueFigures#dropped}
  * @param expired see {@link QueueFigures#expired}
@@ -56,9 +57,9 @@ public record QueueSummary(
     }
 
     /**
-     * Sums up partitions of one group.
+     * Totals one group's partitions.
      *
-     * @param now milliseconds since 1970
+     * @param now the current time, in milliseconds since the epoch
      */
     public static QueueSummary of(String group, Collection<QueueFigures> partitions, long now) {
         OptionalLong waiting = sum(partitions, QueueFigures::waiting);
@@ -79,7 +80,7 @@ public record QueueSummary(
                 sum(partitions, QueueFigures::expired));
     }
 
-    /** Sums up each group, in the order of the groups' names. */
+    /** Totals each group, sorted by group name. */
     public static List<QueueSummary> byGroup(Collection<QueueFigures> partitions, long now) {
         return partitions.stream()
                 .collect(Collectors.groupingBy(QueueFigures::group, TreeMap::new, Collectors.toList()))
@@ -94,7 +95,7 @@ public record QueueSummary(
         return sum(partitions, each -> each.keyWaits().map(KeyWaits::blocked).orElse(-1L));
     }
 
-    /** The partitions in which records wait behind their key: first those where a key holds up the others, then by the longest line. */
+    /** The partitions with records blocked by their key: first those where one key holds up the others, then by longest backlog. */
     public static List<QueueFigures> byLongestLine(Collection<QueueFigures> partitions) {
         Comparator<KeyWaits> severity =
                 Comparator.comparing(KeyWaits::holdsUpOthers).thenComparingLong(KeyWaits::longestLine);

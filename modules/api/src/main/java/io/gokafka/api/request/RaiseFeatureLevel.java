@@ -3,14 +3,14 @@ package io.gokafka.api.request;
 import java.util.OptionalInt;
 
 /**
- * Raises the cluster's feature level, also while {@code hold-feature-level} holds the level. The change is durable, and cannot be taken back:
- * a broker that does not know the new level cannot start afterwards. The request can be repeated.
+ * Raises the cluster's feature level, even if {@code hold-feature-level} is holding it. The change is durable and irreversible, so a broker
+ * that does not support the new level can no longer start. The request is idempotent.
  *
- * <p>Fails with {@link ErrorCode#INVALID_REQUEST}, and changes nothing, when the level is below the cluster's level, when a broker does not know
- * the level, or when a broker does not answer.
+ * <p>Fails with {@link ErrorCode#INVALID_REQUEST}, changing nothing, if the level is below the cluster's, or if any broker does not support
+ * it or does not respond.
  *
- * @param level from 0; empty for the highest level that any broker knows
- * @param validateOnly only say whether it could be done
+ * @param level 0 or more; empty for the highest level that any broker supports
+ * @param validateOnly whether to validate the request without applying it
  */
 public record RaiseFeatureLevel(OptionalInt level, boolean validateOnly) implements Request<RaiseFeatureLevel.Result> {
     @Override

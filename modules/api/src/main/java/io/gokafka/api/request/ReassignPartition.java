@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Moves a partition to other brokers. Answered when it is decided; {@link ListReassignments} tells what is still under way.
+ * Moves a partition to other brokers. The response does not wait for the move to finish; {@link ListReassignments} shows whether it is
+ * still in progress.
  *
  * @param topic the topic
- * @param partition its number
- * @param replicas where it shall be, the preferred leader first; empty: give up the move that is under way ({@code NO_REASSIGNMENT} when
- *     there is none)
+ * @param partition the partition
+ * @param replicas the target replicas, preferred leader first; empty to cancel the move in progress ({@code NO_REASSIGNMENT} if there is
+ *     none)
  */
 public record ReassignPartition(String topic, int partition, Optional<List<BrokerId>> replicas)
         implements Request<ReassignPartition.Result> {
@@ -23,6 +24,6 @@ public record ReassignPartition(String topic, int partition, Optional<List<Broke
         return new Destination.AnyBroker();
     }
 
-    /** It is decided. */
+    /** The reassignment has been committed. */
     public record Result() implements Response {}
 }

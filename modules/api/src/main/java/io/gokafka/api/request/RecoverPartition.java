@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * As an unclean {@link ElectLeader}, but only a replica that provably has every acknowledged record may lead, as one of two replicas has.
+ * Like an unclean {@link ElectLeader}, but elects only a replica that provably has every acknowledged record, such as either of two
+ * replicas.
  *
- * @param needed as {@link ElectLeader#needed}; empty for clients
+ * @param needed as in {@link ElectLeader#needed}; empty for clients
  */
 public record RecoverPartition(String topic, int partition, Optional<List<BrokerId>> needed)
         implements Request<ElectLeader.Result> {

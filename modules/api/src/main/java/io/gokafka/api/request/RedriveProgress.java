@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Which letters in one partition of a dead-letter topic were sent back. The progress is a committed offset of the consumer group {@link #groupOf},
- * whose offsets do not expire. The offset's metadata lists the letters that were sent singly, as {@code sent 5:x1f,7:9ab}. Immutable.
+ * Tracks which dead letters in one partition of a dead-letter topic have been redriven. The progress is stored as a committed offset of the
+ * consumer group {@link #groupOf}, whose offsets do not expire. The offset's metadata lists the dead letters that were redriven
+ * individually, as in {@code sent 5:x1f,7:9ab}. Immutable.
  *
- * @param offset all letters before this offset are done
- * @param sent the {@linkplain DeadLetter#fingerprint fingerprints} of letters that were sent singly, by their offsets
+ * @param offset the offset before which all dead letters are done
+ * @param sent the {@linkplain DeadLetter#fingerprint fingerprints} of the individually redriven dead letters, keyed by offset
  */
 public record RedriveProgress(long offset, Map<Long, String> sent) {
     private static final String SUFFIX = ".redrive";
@@ -25,12 +26,12 @@ public record RedriveProgress(long offset, Map<Long, String> sent) {
         sent = Map.copyOf(sent);
     }
 
-    /** The name of the consumer group, and of the transactional id, for a share group. */
+    /** The consumer group name and transactional ID with which a share group's dead letters are redriven. */
     public static String groupOf(String shareGroup) {
         return shareGroup + SUFFIX;
     }
 
-    /** Whether a consumer group keeps the progress of a share group. */
+    /** Whether a consumer group stores a share group's redrive progress. */
     public static boolean isKeptBy(String consumerGroup) {
         return consumerGroup.endsWith(SUFFIX);
     }
@@ -47,7 +48,7 @@ public record RedriveProgress(long offset, Map<Long, String> sent) {
                                 each -> Long.valueOf(each.group(1)), each -> each.group(2), (first, _) -> first)));
     }
 
-    /** What an operator's reset stores. Unless the reset goes back, the letters that were sent singly still count as sent. */
+    /** The offset to store for an operator's reset. Unless it rewinds, individually redriven dead letters still count as sent. */
     public static CommittedOffset afterReset(CommittedOffset stored, CommittedOffset reset) {
         return reset.metadata().isEmpty()
                         && reset.offset() >= stored.offset()
@@ -56,27 +57,27 @@ public record RedriveProgress(long offset, Map<Long, String> sent) {
                 : reset;
     }
 
-    /** Whether the letter at an offset was sent or passed over. */
+    /** Whether the dead letter at an offset was redriven or skipped. */
     public boolean isDone(long letter) {
         return letter < offset || sent.containsKey(letter);
     }
 
-    /** Whether a letter of the same record was sent singly. A change of the leader may write a letter twice. */
+    /** Whether a dead letter for the same record was redriven individually. A leader change may write a dead letter twice. */
     public boolean hasSentRecordOf(DeadLetter letter) {
         return !sent.isEmpty() && letter.topicId().isPresent() && sent.containsValue(letter.fingerprint());
     }
 
-    /** Forgets the single letters before the offset. */
+    /** Drops the individual entries below the offset. */
     public RedriveProgress withoutPassed() {
         return new RedriveProgress(offset, new TreeMap<>(sent).tailMap(offset));
     }
 
-    /** The progress after all letters before an offset. */
+    /** The progress once all dead letters before an offset are done. */
     public RedriveProgress upTo(long next) {
         return new RedriveProgress(Math.max(offset, next), sent);
     }
 
-    /** The progress after one more letter. */
+    /** The progress after redriving one more dead letter. */
     public RedriveProgress with(long at, DeadLetter letter) {
         Map<Long, String> all = new HashMap<>(sent);
         all.put(at, letter.fingerprint());
@@ -84,9 +85,9 @@ public record RedriveProgress(long offset, Map<Long, String> sent) {
     }
 
     /**
-     * The offset to commit. If the list is too long, it loses letters before that offset.
+     * The offset to commit. If the list is too long, entries below that offset are dropped.
      *
-     * @throws RequestException {@code INVALID_REQUEST} when the list does not fit
+     * @throws RequestException {@code INVALID_REQUEST} if the list still does not fit
      */
     public CommittedOffset toOffset() {
         long next = offset;

@@ -4,16 +4,15 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Adds a schema to a subject as its next version. A schema that the subject has already changes nothing, so the request can be repeated.
- * The answer comes when a majority of the registry's replicas has the version on disk.
+ * Registers a schema as a subject's next version. If the subject already has the schema, nothing changes, so the request is idempotent. The
+ * response is sent once the version is durable on a majority of the registry's replicas.
  *
  * <p>Fails with {@code INVALID_SUBJECT}, {@code INVALID_SCHEMA}, {@code INCOMPATIBLE_SCHEMA} or {@code SCHEMA_CHANGE_NOT_PERMITTED}.
  *
- * @param normalize whether the normalized text is stored
- * @param id in mode {@link SchemaMode#IMPORT}, the schema's id; else 0
- * @param version in mode {@link SchemaMode#IMPORT}, the version; 0 for the next one
- * @param guid with an id, the schema's GUID; empty for {@link SchemaDefinition#derivedGuid}. Ignored without an id. A GUID or metadata
- *     needs feature level 13, and fails with {@code UNSUPPORTED} below that level
+ * @param normalize whether to store the normalized text
+ * @param id in {@link SchemaMode#IMPORT} mode, the schema's ID; otherwise 0
+ * @param version in {@link SchemaMode#IMPORT} mode, the version; 0 for the next one
+ * @param guid the schema's GUID, or empty for {@link SchemaDefinition#derivedGuid}; ignored without an ID
  */
 public record RegisterSchema(
         String subject, SchemaDefinition schema, boolean normalize, int id, int version, Optional<UUID> guid)
@@ -23,7 +22,7 @@ public record RegisterSchema(
         this(subject, schema, normalize, id, version, Optional.empty());
     }
 
-    /** Lets the registry choose the id and the version. */
+    /** Lets the registry choose the ID and the version. */
     public RegisterSchema(String subject, SchemaDefinition schema) {
         this(subject, schema, false, 0, 0);
     }
@@ -36,8 +35,8 @@ public record RegisterSchema(
     /**
      * The version that has the schema.
      *
-     * @param schema as it is stored
-     * @param created false when the subject had the schema already
+     * @param schema the schema as stored
+     * @param created false if the subject already had the schema
      */
     public record Result(SchemaVersion version, SchemaDefinition schema, boolean created) implements Response {}
 }

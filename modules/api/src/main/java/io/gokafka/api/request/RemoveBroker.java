@@ -3,14 +3,14 @@ package io.gokafka.api.request;
 import io.gokafka.api.BrokerId;
 
 /**
- * Takes a broker out of the cluster for good, dead or alive; its replicas are placed on the others first, as far as there are enough. Or
- * gives that up, while it is not done.
+ * Permanently removes a live or dead broker from the cluster, after moving its replicas to the other brokers as far as there are enough of
+ * them. Can also cancel a removal in progress.
  *
  * @param id the broker
- * @param cancel give its removal up instead: it stays, and partitions that are on their way from it go back
+ * @param cancel whether to cancel its removal instead, which reverts the moves that are still taking partitions off it
  */
 public record RemoveBroker(BrokerId id, boolean cancel) implements Request<RemoveBroker.Result> {
-    /** Takes a broker out. */
+    /** Removes a broker. */
     public RemoveBroker(BrokerId id) {
         this(id, false);
     }
@@ -20,6 +20,6 @@ public record RemoveBroker(BrokerId id, boolean cancel) implements Request<Remov
         return new Destination.AnyBroker();
     }
 
-    /** It is no member any more; or it stays. */
+    /** The broker was removed, or its removal was canceled. */
     public record Result() implements Response {}
 }

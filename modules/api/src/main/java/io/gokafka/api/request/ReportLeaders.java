@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Brokers among themselves: tells the metadata's leader which partitions the sender leads, so that all brokers learn it.
+ * Tells the metadata leader which partitions the sender leads, so that all brokers learn of it. Inter-broker only.
  *
  * @param broker the sender
- * @param leads the partitions whose leadership it has taken
+ * @param leads the partitions of which it has become the leader
  */
 @Internal
 public record ReportLeaders(BrokerId broker, List<Led> leads) implements Request<ReportLeaders.Result> {
@@ -26,11 +26,11 @@ public record ReportLeaders(BrokerId broker, List<Led> leads) implements Request
      * A partition that the sender leads.
      *
      * @param topicId the topic
-     * @param partition its number
-     * @param term the term in which it leads; an older one is ignored
+     * @param partition the partition
+     * @param term the sender's term as leader; a stale one is ignored
      */
     public record Led(UUID topicId, int partition, long term) {}
 
-    /** Noted. */
+    /** The report was received. */
     public record Result() implements Response {}
 }

@@ -5,8 +5,8 @@ import io.gokafka.api.stability.Internal;
 import java.util.List;
 
 /**
- * Tells a share group's coordinator that partitions have unfinished records, and that no member fetches from them. The coordinator then assigns
- * the partitions to further members for a while. The report is not stored, and may be repeated. Only brokers may send it.
+ * Tells a share group's coordinator that partitions have unfinished records but no member is fetching from them. The coordinator then
+ * assigns them to additional members for a while. The report is not stored, and may be repeated. Inter-broker only.
  *
  * @param group the share group; a group without members is ignored
  * @param partitions partitions that the sender leads
@@ -23,6 +23,6 @@ public record ReportStalledPartitions(String group, List<TopicPartition> partiti
         return new Destination.GroupCoordinator(group);
     }
 
-    /** The coordinator has the report. */
+    /** The report was received. */
     public record Result() implements Response {}
 }

@@ -1,9 +1,9 @@
 package io.gokafka.api.request;
 
 /**
- * Something that is asked of a broker. Each kind of request is a record. Later versions add kinds, so a switch over the kinds needs a default.
+ * A request to a broker. Each kind of request is a record. Later versions add more kinds, so a switch over them needs a default.
  *
- * @param <R> the answer to the request
+ * @param <R> the type of the response
  */
 public sealed interface Request<R extends Response>
         permits AlterAcls,
@@ -149,6 +149,6 @@ public sealed interface Request<R extends Response>
                 VerifyLink,
                 WriteMarkers,
                 WriteShareStates {
-    /** Which broker answers this request. */
+    /** The broker that handles this request. */
     Destination destination();
 }

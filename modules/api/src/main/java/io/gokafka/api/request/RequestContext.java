@@ -3,15 +3,15 @@ package io.gokafka.api.request;
 import io.gokafka.api.security.Session;
 
 /**
- * Who asks.
+ * Identifies the sender of a request.
  *
- * @param clientId what the client calls itself, for people; may be empty
- * @param remote the client's address as {@code host:port}, which rules for hosts are checked against; any text where there is none
- * @param proof what a broker presents that asks another one
- * @param session who the client has proved to be; set by the server's end of a transport, and never sent
+ * @param clientId the client's self-reported name; may be empty
+ * @param remote the client's address as {@code host:port}, against which host ACLs are checked; arbitrary text if it has no address
+ * @param proof the proof that a broker presents in inter-broker requests
+ * @param session the authenticated identity, which the transport's server side sets; it is never sent
  */
 public record RequestContext(String clientId, String remote, BrokerProof proof, Session session) {
-    /** Requests that a process makes of itself. */
+    /** The context of requests that a process makes to itself. */
     public static final RequestContext LOCAL = new RequestContext("", "local");
 
     /** A client or broker that has not logged in. */
@@ -24,12 +24,12 @@ public record RequestContext(String clientId, String remote, BrokerProof proof, 
         this(clientId, remote, BrokerProof.NONE);
     }
 
-    /** What somebody says of himself, from an address that the transport knows better. */
+    /** The sender's own context, with the address that the transport observed. */
     public RequestContext(RequestContext sender, String remote) {
         this(sender.clientId, remote, sender.proof);
     }
 
-    /** The same client after a login. */
+    /** A copy with the session from a login. */
     public RequestContext with(Session loggedIn) {
         return new RequestContext(clientId, remote, proof, loggedIn);
     }

@@ -1,18 +1,18 @@
 package io.gokafka.api.request;
 
-/** A request was not carried out. */
+/** Thrown when a request fails. */
 public final class RequestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Failure failure;
 
-    /** Creates one from what went wrong. */
+    /** Creates an exception for a failure. */
     public RequestException(Failure failure) {
         super(failure.message());
         this.failure = failure;
     }
 
-    /** Creates one that names no other broker. */
+    /** Creates an exception without a leader hint. */
     public RequestException(ErrorCode code, String message) {
         this(Failure.of(code, message));
     }
@@ -22,7 +22,7 @@ public final class RequestException extends RuntimeException {
         return failure;
     }
 
-    /** What went wrong, for programs. */
+    /** The failure's error code. */
     public ErrorCode code() {
         return failure.code();
     }

@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A broker, as something that answers requests: on the server its core, on the client a connection to it.
+ * Handles requests: on the server this is the broker's core, and on the client a connection to it.
  *
- * <p><b>Threading.</b> Safe for use by several threads. {@link #submit} may block for a short while to slow its caller down when
- * too much is in flight; call it from a thread that may wait. {@link Produce} requests that one thread submits are appended in
- * that order; others run side by side. Futures complete on other threads: what depends on them must not block. Cancelling one
- * gives the request up; who cancels gets no answer to close.
+ * <p><b>Threading.</b> Thread-safe. {@link #submit} may block briefly to apply backpressure when too much is in flight, so call it from a
+ * thread that may block. {@link Produce} requests from one thread are appended in submission order, while other requests run concurrently.
+ * Futures complete on other threads, so dependent actions must not block. Canceling a future abandons the request, and leaves the caller no
+ * response to close.
  */
 public interface Requests {
     /**
-     * Answers a request.
+     * Submits a request.
      *
-     * @return the answer; fails with {@link RequestException} and nothing else
+     * @return the response; it fails only with {@link RequestException}
      */
     <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context);
 
     /**
-     * What the broker knows and its cluster uses, told without waiting; empty when that is not known, as while the broker starts, and on a
+     * The feature versions that the broker supports and its cluster uses. Never blocks. Empty if unknown, such as during startup or on a
      * client.
      */
     default List<Feature> features() {
@@ -28,14 +28,17 @@ public interface Requests {
     }
 
     /**
-     * Whether requests are served, told without waiting. A broker that starts up or shuts down fails all of them with
-     * {@link ErrorCode#UNAVAILABLE}. True when that is not known, as on a client.
+     * Whether requests are being served. While a broker is starting or shutting down, they all fail with {@link ErrorCode#UNAVAILABLE}.
+     * Never blocks. True if unknown, such as on a client.
      */
     default boolean isOpen() {
         return true;
     }
 
-    /** Whether the running broker has given way to the other brokers for a time, as with a stalled disk. Such a broker is not {@linkplain #isOpen open}. Never waits. */
+    /**
+     * Whether the running broker has temporarily stepped aside for the others, for example because its disk has stalled. Such a broker is
+     * not {@linkplain #isOpen open}. Never blocks.
+     */
     default boolean isSuspended() {
         return false;
     }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Replaces or deletes stored states of a share group, all at once. Only brokers may ask.
+ * Atomically replaces or deletes a share group's stored states. Inter-broker only.
  *
  * @param group the share group
- * @param starts the states that begin anew
- * @param deletedTopics the topics whose states are deleted
- * @param deleteAll whether all states of the group are deleted
+ * @param starts the states to reset
+ * @param deletedTopics the topics whose states to delete
+ * @param deleteAll whether to delete all of the group's states
  */
 @Internal
 public record ResetShareStates(String group, List<Start> starts, List<UUID> deletedTopics, boolean deleteAll)
@@ -29,6 +29,6 @@ public record ResetShareStates(String group, List<Start> starts, List<UUID> dele
     /** The new start offset of a partition. */
     public record Start(UUID topicId, int partition, long offset) {}
 
-    /** The change is stored. */
+    /** The change has been committed. */
     public record Result() implements Response {}
 }

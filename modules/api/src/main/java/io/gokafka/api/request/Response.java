@@ -3,7 +3,7 @@ package io.gokafka.api.request;
 import io.gokafka.api.storage.LogSlice;
 import java.util.List;
 
-/** The answer to a {@link Request}. */
+/** The response to a {@link Request}. */
 public sealed interface Response
         permits AlterAcls.Result,
                 AlterBalance.Result,
@@ -147,12 +147,12 @@ public sealed interface Response
                 VerifyLink.Result,
                 WriteMarkers.Result,
                 WriteShareStates.Result {
-    /** The record batches of the answer. Only the answers of fetches have any. */
+    /** The record batches in the response. Only fetch responses have any. */
     default List<LogSlice> slices() {
         return List.of();
     }
 
-    /** Closes the {@link #slices}. Whoever has the answer last calls this method, whether the answer was sent or not. */
+    /** Closes the {@link #slices}. The response's last owner must call this, whether or not the response was sent. */
     default void closeSlices() {
         slices().forEach(LogSlice::close);
     }

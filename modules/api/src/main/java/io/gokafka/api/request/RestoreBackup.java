@@ -4,19 +4,22 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Begins to restore a backup's topics with their offsets. {@link DescribeBackups} tells the progress. A refusal changes nothing: {@code UNKNOWN_BACKUP}, {@code OBJECT_STORE_FAILED}, {@code TOPIC_EXISTS}, or {@code INVALID_REQUEST} as for too little disk.
+ * Starts restoring a backup's topics with their original offsets. {@link DescribeBackups} reports the progress. A rejected request changes
+ * nothing, and fails with {@code UNKNOWN_BACKUP}, {@code OBJECT_STORE_FAILED}, {@code TOPIC_EXISTS} or {@code INVALID_REQUEST} (for
+ * example, if there is too little disk space).
  *
- * @param id chosen by the client, so that the request can be repeated
- * @param backup a backup's id, the number at the id's start, or {@code latest}
+ * @param id chosen by the client, which makes the request idempotent
+ * @param backup a backup's ID, its leading number, or {@code latest}
  * @param store the URL of an object store; empty for the brokers' {@code object-store}
- * @param topics empty for all topics, with the settings, users, ACLs and quotas
- * @param newName another name for the only topic; empty to keep the names. A renamed topic gets no offsets of groups
- * @param replicationFactor 0 for that of each topic. A cluster with fewer brokers adds the replicas as brokers join
- * @param skipsGroups whether groups and queues are left out
- * @param skipsSchemas whether schemas are left out
- * @param excludedTopics topics that are left out of all topics
- * @param skipsMissing whether the restore goes on without missing or damaged objects, and without what a partial backup lacks
- * @param replaces whether existing topics are replaced, after a new backup has saved their records. Groups with members get the backup's positions too
+ * @param topics the topics to restore; empty for all topics, along with settings, users, ACLs and quotas
+ * @param newName a new name, if a single topic is restored; empty to keep the names. A renamed topic gets no group offsets
+ * @param replicationFactor 0 to keep each topic's own. A cluster with fewer brokers adds the replicas as brokers join
+ * @param skipsGroups whether to leave out groups and queues
+ * @param skipsSchemas whether to leave out schemas
+ * @param excludedTopics the topics to leave out when restoring all topics
+ * @param skipsMissing whether to continue despite missing or corrupt objects, and despite what a partial backup lacks
+ * @param replaces whether to replace existing topics, after a new backup has saved their records. Groups with active members then get the
+ *     backup's offsets too
  */
 public record RestoreBackup(
         UUID id,
@@ -49,7 +52,7 @@ public record RestoreBackup(
         this(id, backup, store, topics, newName, replicationFactor, skipsGroups, skipsSchemas, List.of(), false, false);
     }
 
-    /** The same request for another backup or store. */
+    /** A copy with a different backup or store. */
     public RestoreBackup withSource(String otherBackup, String otherStore) {
         return new RestoreBackup(
                 id,
@@ -65,7 +68,7 @@ public record RestoreBackup(
                 replaces);
     }
 
-    /** Whether the request has an option that needs feature level 16. Brokers of earlier versions ignore those options. */
+    /** Whether the request excludes topics, skips missing data or replaces topics. */
     public boolean hasExtendedOptions() {
         return !excludedTopics.isEmpty() || skipsMissing || replaces;
     }
@@ -76,9 +79,9 @@ public record RestoreBackup(
     }
 
     /**
-     * The restore has begun, and outlasts a failed broker.
+     * The restore has started, and survives a broker failure.
      *
-     * @param backup the backup that is restored
+     * @param backup the backup being restored
      */
     public record Result(Backup backup) implements Response {}
 }

@@ -4,11 +4,11 @@ import io.gokafka.api.TopicPartition;
 import java.util.List;
 
 /**
- * Ends the pause of a link, and lets its stopped partitions try again. Fails with {@code UNKNOWN_LINK}.
+ * Resumes a paused link, and retries its stopped partitions. Fails with {@code UNKNOWN_LINK}.
  *
- * @param topics patterns of the topics whose partitions try again; empty for all
- * @param acceptGaps whether partitions go on that have stopped because the source has deleted records before they were copied. The copies
- *     lack those records for good
+ * @param topics patterns of the topics whose partitions to retry; empty for all
+ * @param acceptGaps whether to resume partitions that stopped because the source deleted records before they were copied. Those records
+ *     will be permanently missing from the mirror
  */
 public record ResumeLink(String name, List<String> topics, boolean acceptGaps) implements Request<ResumeLink.Result> {
     public ResumeLink {
@@ -21,9 +21,9 @@ public record ResumeLink(String name, List<String> topics, boolean acceptGaps) i
     }
 
     /**
-     * The change is stored.
+     * The change has been committed.
      *
-     * @param acceptedGaps the partitions whose gaps are accepted
+     * @param acceptedGaps the partitions whose gaps were accepted
      */
     public record Result(List<TopicPartition> acceptedGaps) implements Response {
         public Result {

@@ -18,9 +18,9 @@ public record ResumeRetention(List<String> topics) implements Request<ResumeRete
     }
 
     /**
-     * Retention works again.
+     * Retention has resumed.
      *
-     * @param topics the topics whose retention was paused
+     * @param topics the topics whose retention had been paused
      */
     public record Result(List<String> topics) implements Response {
         public Result {

@@ -1,8 +1,8 @@
 package io.gokafka.api.request;
 
 /**
- * Lets the cluster delete the objects that it has kept since a recovery, a second copy of the cluster, or a loss of objects. The records that only
- * the kept objects have are lost then.
+ * Lets the cluster delete the objects that it has retained since a recovery, a loss of objects, or the appearance of a second copy of the
+ * cluster. Records that exist only in those objects are then lost.
  */
 public record ResumeTierDeletion() implements Request<ResumeTierDeletion.Result> {
     @Override
@@ -11,10 +11,10 @@ public record ResumeTierDeletion() implements Request<ResumeTierDeletion.Result>
     }
 
     /**
-     * The deletion goes on in the background.
+     * Deletion continues in the background.
      *
-     * @param partitions in how many partitions the deletion had been stopped
-     * @param isStoreResumed whether the deletion had been stopped in the whole store
+     * @param partitions the number of partitions in which it had been stopped
+     * @param isStoreResumed whether it had been stopped for the whole store
      */
     public record Result(int partitions, boolean isStoreResumed) implements Response {
         /** For a deletion that had been stopped only in partitions. */

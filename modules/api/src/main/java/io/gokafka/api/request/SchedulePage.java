@@ -11,15 +11,15 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * The answers of a topic's partitions to {@link ListSchedules}, merged. Immutable.
+ * The merged {@link ListSchedules} responses of a topic's partitions. Immutable.
  *
- * @param target the topic that gets the records
- * @param waiting how many records wait in all partitions
- * @param lateness for how long the earliest record has been due
- * @param problems why records are not delivered, with the remedies
- * @param lastRefusals why each partition has last refused a producer's record, within ten minutes
- * @param schedules by due time, partition and offset; fewer than the limit when the records are large
- * @param hasMore whether records follow this page
+ * @param target the topic that the records are delivered to
+ * @param waiting the number of pending records in all partitions
+ * @param lateness how long the earliest record has been due
+ * @param problems why records are not being delivered, with the remedies
+ * @param lastRefusals why each partition last rejected a producer's record, if it did within ten minutes
+ * @param schedules sorted by due time, partition and offset; may be fewer than the limit if the records are large
+ * @param hasMore whether more records follow this page
  */
 public record SchedulePage(
         String target,
@@ -43,7 +43,7 @@ public record SchedulePage(
     /**
      * Where a page begins.
      *
-     * @param time a due time, in milliseconds since 1970
+     * @param time a due time, in milliseconds since the epoch
      */
     public record Position(long time, int partition, long offset) {
         /** Before all records. */
@@ -61,10 +61,10 @@ public record SchedulePage(
     }
 
     /**
-     * Asks all partitions for a page. Blocks, and throws what {@code leader} throws.
+     * Reads a page from all partitions. Blocks, and propagates exceptions from {@code leader}.
      *
      * @param limit 0 to {@link ListSchedules#MAX_LIMIT}
-     * @param leader sends a request to its partition's leader; called by several threads
+     * @param leader sends a request to its partition's leader; called concurrently
      */
     public static SchedulePage read(
             Metadata.Topic topic, Position from, int limit, Function<ListSchedules, ListSchedules.Result> leader) {

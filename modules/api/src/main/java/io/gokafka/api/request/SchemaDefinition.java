@@ -14,10 +14,10 @@ import java.util.UUID;
  * @param type the name of the format: {@link #AVRO}, {@link #PROTOBUF}, {@link #JSON}, or the name of a plugin's format
  * @param text the schema
  * @param references the registered schemas that the text uses
- * @param metadata part of the schema: the same text with other metadata has another id
+ * @param metadata part of the schema's identity, so the same text with different metadata gets a different ID
  */
 public record SchemaDefinition(String type, String text, List<Reference> references, SchemaMetadata metadata) {
-    /** The type of Avro's schemas. */
+    /** The type of Avro schemas. */
     public static final String AVRO = "AVRO";
 
     /** The type of {@code .proto} files. */
@@ -40,21 +40,21 @@ public record SchemaDefinition(String type, String text, List<Reference> referen
         this(type, text, List.of());
     }
 
-    /** This schema with other metadata. */
+    /** A copy with different metadata. */
     public SchemaDefinition withMetadata(SchemaMetadata other) {
         return new SchemaDefinition(type, text, references, other);
     }
 
-    /** This schema with another text. */
+    /** A copy with different text. */
     public SchemaDefinition withText(String other) {
         return new SchemaDefinition(type, other, references, metadata);
     }
 
     /**
-     * The GUID that a registry gives this schema, unless an import brings another GUID. Call it on the schema as it is stored. Records
-     * carry GUIDs, so the result never changes between releases.
+     * The GUID that a registry assigns to this schema unless an import supplies one. Call it on the schema as stored. Records carry GUIDs,
+     * so the result never changes between releases.
      *
-     * @param referenceIds the ids of {@link #references}, in their order
+     * @param referenceIds the IDs of {@link #references}, in the same order
      */
     public UUID derivedGuid(List<Integer> referenceIds) {
         return SchemaGuid.of(this, referenceIds);
@@ -88,10 +88,10 @@ public record SchemaDefinition(String type, String text, List<Reference> referen
     }
 
     /**
-     * A schema that another schema uses.
+     * A reference to another schema.
      *
-     * @param name what the using text calls it: the full name of an Avro type, the path of an import, or the value of a {@code $ref}
-     * @param version from 1. In a request, {@link SchemaVersion#LATEST} stands for the subject's latest version at that moment
+     * @param name how the referring text names it: the full name of an Avro type, the path of an import, or the value of a {@code $ref}
+     * @param version 1 or more. In a request, {@link SchemaVersion#LATEST} means the subject's latest version at that moment
      */
     public record Reference(String name, String subject, int version) {}
 }

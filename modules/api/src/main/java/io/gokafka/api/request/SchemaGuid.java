@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.UUID;
 
-/** Derives a schema's GUID: a UUID of version 8 from a SHA-256 digest (RFC 9562, appendix B.2). Each part enters with its length. */
+/** Derives a schema's GUID: a version 8 UUID from a SHA-256 digest (RFC 9562, appendix B.2). Each part is hashed with its length. */
 final class SchemaGuid {
     private final MessageDigest digest;
 
@@ -19,7 +19,7 @@ final class SchemaGuid {
         }
     }
 
-    /** The ids count, because a deleted subject's name and version can come back with another schema. */
+    /** The reference IDs are hashed too, because a deleted subject's name and version can be reused for another schema. */
     static UUID of(SchemaDefinition schema, List<Integer> referenceIds) {
         if (referenceIds.size() != schema.references().size()) {
             throw new IllegalArgumentException(

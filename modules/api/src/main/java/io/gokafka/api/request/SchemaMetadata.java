@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What people and tools attach to a schema, as the field {@code metadata} of Confluent's API. All parts are sorted, so their order makes
- * no difference. Immutable.
+ * Annotations on a schema, like the {@code metadata} field in Confluent's API. All parts are sorted, so their order makes no difference.
+ * Immutable.
  *
- * @param properties any names with their values
+ * @param properties arbitrary key-value pairs
  * @param tags the tags of fields, sorted by path
- * @param sensitive the names of properties that tools should hide. The registry stores and returns these properties like the others
+ * @param sensitive the names of properties that tools should hide. The registry stores and returns them like any others
  */
 public record SchemaMetadata(Map<String, String> properties, List<Tagged> tags, List<String> sensitive) {
     /** No metadata. */
@@ -56,7 +56,7 @@ public record SchemaMetadata(Map<String, String> properties, List<Tagged> tags, 
     }
 
     /**
-     * The tags of the fields that a path names.
+     * The tags of the fields that match a path.
      *
      * @param path such as {@code Order.email} or {@code **.ssn}; the registry does not check it
      * @param tags sorted

@@ -3,9 +3,9 @@ package io.gokafka.api.request;
 import java.util.Optional;
 
 /**
- * The settings of one subject, or of the whole registry. A setting that is not set for a subject is the registry's.
+ * The settings of one subject, or of the whole registry. A subject inherits unset settings from the registry.
  *
- * @param normalize whether registrations and look-ups normalize schemas even when they do not ask for it
+ * @param normalize whether registrations and lookups normalize schemas even when they do not ask for it
  */
 public record SchemaSettings(
         Optional<CompatibilityLevel> compatibility, Optional<Boolean> normalize, Optional<SchemaMode> mode) {

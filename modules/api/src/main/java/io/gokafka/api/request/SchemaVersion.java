@@ -6,12 +6,12 @@ import java.util.UUID;
 /**
  * One version of a subject. A subject is a named history of schemas; serializers use {@code TOPIC-key} and {@code TOPIC-value}.
  *
- * @param version from 1
- * @param id the schema's id, from 1. Records carry the id
+ * @param version 1 or more
+ * @param id the schema's ID, 1 or more, which records carry
  * @param type see {@link SchemaDefinition#type}
- * @param deleted whether the version is softly deleted. Its id can still be read
- * @param registeredAt in milliseconds since 1970
- * @param guid the schema's GUID, which records carry in a header. Empty in the answer of a broker that knows no GUIDs
+ * @param deleted whether the version is soft-deleted, in which case the schema can still be read by ID
+ * @param registeredAt in milliseconds since the epoch
+ * @param guid the schema's GUID, which records carry in a header
  */
 public record SchemaVersion(
         String subject, int version, int id, String type, boolean deleted, long registeredAt, Optional<UUID> guid) {

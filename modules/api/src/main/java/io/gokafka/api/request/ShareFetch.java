@@ -6,21 +6,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Acknowledges records of a share group, then acquires records of the session's partitions (KIP-932). Waits a while when there are none.
+ * Acknowledges records of a share group, then acquires records from the session's partitions (KIP-932), waiting for a while if there are
+ * none.
  *
  * <p>A member has one session with each broker that leads some of its partitions. The request fails as a whole with {@code
  * SHARE_SESSION_NOT_FOUND} or {@code INVALID_SHARE_SESSION_EPOCH}, after which the member opens a new session; or with {@code
- * SHARE_SESSION_LIMIT_REACHED}. A request that has an answer has used up its epoch, whatever became of its partitions.
+ * SHARE_SESSION_LIMIT_REACHED}. Any request that gets a response consumes its epoch, even if its partitions failed.
  *
  * @param group the share group
- * @param member the member's id, 1 to 255 characters
- * @param sessionEpoch {@link #OPEN} opens a session and must have no acknowledgements; the following requests count from 1, and after {@link
- *     Integer#MAX_VALUE} from 1 again; {@link #CLOSE} closes the session, fetches nothing, and releases the records that the member still holds
- * @param partitions are added to the session, if it lacks them
- * @param forgotten are removed from the session
- * @param maxWait how long to wait for records, 0 or more. A fetch with acknowledgements waits at most 100 ms for records, because the answer has
- *     the outcome of the acknowledgements. Any fetch may wait up to 3 s for the stored state of a partition that is new to the session or the leader
- * @param maxBytes no more bytes than this, except that one batch is returned whatever its size
+ * @param member the member's ID, 1 to 255 characters
+ * @param sessionEpoch {@link #OPEN} opens a session and must have no acknowledgements; the following requests count from 1, wrapping to 1
+ *     after {@link Integer#MAX_VALUE}; {@link #CLOSE} closes the session, fetches nothing, and releases the records that the member still
+ *     holds
+ * @param partitions the partitions to add to the session, unless it already has them
+ * @param forgotten the partitions to remove from the session
+ * @param maxWait how long to wait for records, 0 or more. A fetch with acknowledgements waits at most 100 ms for records, because the
+ *     response carries their outcome. Any fetch may wait up to 3 s for the stored state of a partition that is new to the session or the
+ *     leader
+ * @param maxBytes the size limit of the response, except that one batch is returned regardless of its size
  * @param maxRecords how many records to acquire; 0 only acknowledges, and does not wait
  * @param mode whether {@code maxRecords} is exact
  */
@@ -46,7 +49,7 @@ public record ShareFetch(
         forgotten = List.copyOf(forgotten);
     }
 
-    /** The same fetch for no more than so many bytes. */
+    /** A copy that fetches at most this many bytes. */
     public ShareFetch atMost(int bytes) {
         return maxBytes <= bytes
                 ? this
@@ -59,16 +62,16 @@ public record ShareFetch(
         return new Destination.ChosenBroker();
     }
 
-    /** How {@code maxRecords} is meant. The ordinals are Kafka's numbers. */
+    /** How {@code maxRecords} is interpreted. The ordinals match Kafka's codes. */
     public enum AcquireMode {
-        /** The last batch is acquired to its end, so there may be more records. */
+        /** The last batch is acquired in full, so the limit may be exceeded. */
         BATCH_OPTIMIZED,
-        /** There are never more records. */
+        /** The limit is never exceeded. */
         RECORD_LIMIT
     }
 
     /**
-     * The answer, given once the acknowledgements are on a majority's disks.
+     * The response, sent once the acknowledgements are durable on a majority of replicas.
      *
      * @param lockDuration how long the member holds the acquired records
      * @param partitions the request's partitions, and the session's partitions that have records or a failure
@@ -85,15 +88,15 @@ public record ShareFetch(
     }
 
     /**
-     * What there is of one partition.
+     * The result for one partition.
      *
      * @param partition the partition
      * @param failure why nothing was fetched, if so
      * @param acknowledgeFailure why the acknowledgements failed, if so; see {@link ShareAcknowledge.PartitionResult}
-     * @param records whole batches. They may have records that were not acquired: the member skips those. A transport closes the slice. If
-     *     none of its bytes was read by then, the records are available again, and the delivery does not count
-     * @param acquired the offsets that the member holds now, in ascending order. The member acknowledges an offset without a record as {@link
-     *     AcknowledgeType#GAP}
+     * @param records whole batches, which may include unacquired records that the member must skip. A transport closes the slice. If none
+     *     of its bytes have been read by then, the records become available again and the delivery does not count
+     * @param acquired the offsets that the member holds now, in ascending order. The member acknowledges an offset without a record as
+     *     {@link AcknowledgeType#GAP}
      */
     public record PartitionResult(
             SharedPartition partition,
@@ -111,7 +114,7 @@ public record ShareFetch(
      *
      * @param firstOffset the first offset
      * @param lastOffset the last offset, inclusive
-     * @param deliveryCount 1 at the first delivery
+     * @param deliveryCount 1 on the first delivery
      */
     public record Acquired(long firstOffset, long lastOffset, int deliveryCount) {}
 }

@@ -6,25 +6,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Joins a share group, stays in it, or leaves it (KIP-932). Several members may have the same partition, so a member follows a new assignment
- * at once. The request may be repeated.
+ * Joins, stays in or leaves a share group (KIP-932). Several members may share a partition, so a member applies a new assignment
+ * immediately. The request is idempotent.
  *
- * <p>Errors: after {@code UNKNOWN_MEMBER} or {@code FENCED_MEMBER_EPOCH} the member joins again. {@code GROUP_FULL} refuses a new member.
- * {@code UNKNOWN_GROUP} says that the name belongs to a consumer group. {@code UNSUPPORTED} says that the cluster's feature level is too low.
+ * <p>After {@code UNKNOWN_MEMBER} or {@code FENCED_MEMBER_EPOCH}, the member must rejoin. {@code GROUP_FULL} rejects a new member, and
+ * {@code UNKNOWN_GROUP} means that the name belongs to a consumer group.
  *
  * @param group the group
- * @param memberId chosen by the member, unique, and the same for the member's life
- * @param memberEpoch {@link #JOIN}, {@link #LEAVE}, or the epoch of the last answer
- * @param topics all topics that the member subscribes to; required for joining, absent when unchanged
- * @param rack the member's rack, for people; absent when unknown or unchanged
+ * @param memberId a unique ID that the member chooses and keeps for its lifetime
+ * @param memberEpoch {@link #JOIN}, {@link #LEAVE}, or the epoch from the last response
+ * @param topics the complete subscription; required when joining, and empty if unchanged
+ * @param rack the member's rack, for information only; empty if unknown or unchanged
  */
 public record ShareGroupHeartbeat(
         String group, String memberId, int memberEpoch, Optional<List<String>> topics, Optional<String> rack)
         implements Request<ShareGroupHeartbeat.Result> {
-    /** The epoch of a member that joins. */
+    /** The epoch with which a member joins. */
     public static final int JOIN = 0;
 
-    /** The epoch of a member that leaves. */
+    /** The epoch with which a member leaves. */
     public static final int LEAVE = -1;
 
     public ShareGroupHeartbeat {
@@ -37,11 +37,11 @@ public record ShareGroupHeartbeat(
     }
 
     /**
-     * What the member has to do.
+     * The coordinator's instructions for the member.
      *
-     * @param memberEpoch the member's epoch from now on
-     * @param heartbeatInterval the longest time until the next heartbeat
-     * @param assignment all partitions that the member fetches from; absent when unchanged
+     * @param memberEpoch its new epoch
+     * @param heartbeatInterval the maximum time until its next heartbeat
+     * @param assignment all partitions that it should fetch from; empty if unchanged
      */
     public record Result(int memberEpoch, Duration heartbeatInterval, Optional<List<TopicPartition>> assignment)
             implements Response {}

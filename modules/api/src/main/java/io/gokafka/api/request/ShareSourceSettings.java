@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Brokers among themselves: gives a broker the settings of a link's source, which the metadata must not hold.
+ * Sends a broker the settings for a link's source, which must not be stored in the metadata. Inter-broker only.
  *
- * @param id the name of the settings in the link's record
+ * @param id identifies the settings in the link's metadata record
  */
 @Internal
 public record ShareSourceSettings(UUID id, Map<String, String> settings)
@@ -21,7 +21,7 @@ public record ShareSourceSettings(UUID id, Map<String, String> settings)
         return new Destination.ChosenBroker();
     }
 
-    /** Without the settings, which hold secrets. */
+    /** Omits the settings, which contain secrets. */
     @Override
     public String toString() {
         return "ShareSourceSettings[" + id + "]";

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What brokers store of a share group in one partition. Offsets from {@code endOffset} on were never delivered, as far as it is stored. Offsets
- * before it are finished, unless a range has them.
+ * The stored state of a share group in one partition. Offsets from {@code endOffset} on have no recorded delivery, and those before it are
+ * finished unless they are in a range.
  *
- * @param epoch grows when the offsets are reset or deleted
+ * @param epoch increases when the offsets are reset or deleted
  * @param term the newest term whose leader has opened the state, or in which the state was reset
  * @param ranges the unfinished offsets before {@code endOffset}, in ascending order
  * @param retried see {@link QueueFigures#retried}
@@ -46,9 +46,9 @@ public record ShareState(
     public enum Stage {
         /** The record can be delivered. */
         AVAILABLE,
-        /** The record has used up its deliveries, and waits for the dead-letter topic. */
+        /** The record has reached the delivery limit, and is waiting to be dead-lettered. */
         EXHAUSTED,
-        /** The record was rejected, and waits for the dead-letter topic. */
+        /** The record was rejected, and is waiting to be dead-lettered. */
         REJECTED,
         /** The record is acknowledged or archived. */
         FINISHED
@@ -58,7 +58,7 @@ public record ShareState(
      * Consecutive offsets in the same state.
      *
      * @param lastOffset inclusive
-     * @param dueTime when available records may be delivered again, in milliseconds since 1970; 0 for at once
+     * @param dueTime when available records may be delivered again, in milliseconds since the epoch; 0 for immediately
      */
     public record Range(long firstOffset, long lastOffset, Stage stage, int deliveryCount, long dueTime) {}
 }

@@ -4,19 +4,19 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A partition in a share session. Answers name a partition as the request that added the partition did.
+ * A partition in a share session. Responses identify it the same way as the request that added it.
  *
- * @param topic the topic's name; ignored when there is an id
- * @param topicId the topic's id
+ * @param topic the topic's name; ignored if there is an ID
+ * @param topicId the topic's ID
  * @param partition the partition, from 0
  */
 public record SharedPartition(String topic, Optional<UUID> topicId, int partition) {
-    /** Names the topic by its name. */
+    /** Identifies the topic by name. */
     public SharedPartition(String topic, int partition) {
         this(topic, Optional.empty(), partition);
     }
 
-    /** Names the topic by its id. */
+    /** Identifies the topic by ID. */
     public SharedPartition(UUID topicId, int partition) {
         this("", Optional.of(topicId), partition);
     }

@@ -6,17 +6,21 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * How brokers reach the source of a link. The settings hold secrets, so no answer has them, and {@link #toString()} shows only their names.
+ * How brokers connect to a link's source. The settings contain secrets, so no response includes them, and {@link #toString()} shows only
+ * their names.
  *
- * @param addresses 1 to 100 brokers of the source, with their Kafka ports
- * @param settings of Kafka's clients, for TLS and SASL; certificates and keys as PEM text. Empty for neither. The names that
- *     begin with {@code schema.registry.} describe a registry beside the source; see {@link #REGISTRY_URL}
+ * @param addresses the Kafka addresses of 1 to 100 source brokers
+ * @param settings Kafka client settings for TLS and SASL, with certificates and keys as PEM text; empty if neither is used. Names that
+ *     start with {@code schema.registry.} describe the source's separate schema registry; see {@link #REGISTRY_URL}
  */
 public record SourceContact(List<HostPort> addresses, Map<String, String> settings) {
-    /** Begins the names of the settings for the source's registry. */
+    /** The prefix of the settings for the source's schema registry. */
     public static final String REGISTRY_PREFIX = "schema.registry.";
 
-    /** The setting that names the registry's REST API. With this setting, {@link AlterLink} needs no addresses. An empty value stands for no registry. */
+    /**
+     * The setting for the URL of the registry's REST API; an empty value means no registry. With this setting, {@link AlterLink} needs no
+     * addresses.
+     */
     public static final String REGISTRY_URL = REGISTRY_PREFIX + "url";
 
     public SourceContact {

@@ -4,16 +4,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks for the assignment of a member of a classic group. The group's leader brings the assignments of all members. Answered when the
- * leader has brought them.
+ * Gets a classic group member's assignment. The group leader's request supplies the assignments of all members, and the responses wait for
+ * it.
  *
  * @param group the group
- * @param memberId the member
- * @param instanceId its name when it is static
- * @param generation the generation that it has joined
- * @param protocolType that of the group, if the client says it; another is refused
- * @param protocol the chosen one, if the client says it; another is refused
- * @param assignments by member id, from the leading member; else empty. Not copied, do not change them
+ * @param memberId the member's ID
+ * @param instanceId its instance ID, if it is a static member
+ * @param generation the generation that it joined
+ * @param protocolType if present, must match the group's protocol type
+ * @param protocol if present, must match the selected protocol
+ * @param assignments from the leader, the assignments keyed by member ID; otherwise empty. They are not copied, so do not modify them
  */
 public record SyncGroup(
         String group,
@@ -36,9 +36,9 @@ public record SyncGroup(
     /**
      * The assignment.
      *
-     * @param protocolType that of the group
-     * @param protocol the chosen one
-     * @param assignment the member's; empty when it has none
+     * @param protocolType the group's protocol type
+     * @param protocol the selected protocol
+     * @param assignment the member's assignment; empty if it has none
      */
     public record Result(String protocolType, String protocol, byte[] assignment) implements Response {}
 }

@@ -4,10 +4,10 @@ import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
- * Has the metadata's leader copy the schemas that a link's source has now. A partition's leader asks before it appends records that may use a
- * new schema. Only brokers may ask. Fails while those records must wait.
+ * Makes the metadata leader copy the current schemas of a link's source. A partition leader sends it before appending records that may use
+ * a new schema, and it fails for as long as those records must wait. Inter-broker only.
  *
- * @param link the link's id
+ * @param link the link's ID
  */
 @Internal
 public record SyncLinkSchemas(UUID link) implements Request<SyncLinkSchemas.Result> {
@@ -19,7 +19,7 @@ public record SyncLinkSchemas(UUID link) implements Request<SyncLinkSchemas.Resu
     /**
      * The schemas are stored.
      *
-     * @param revision stands for the state of the source's registry that was copied
+     * @param revision identifies the state of the source's registry that was copied
      */
     public record Result(String revision) implements Response {}
 }

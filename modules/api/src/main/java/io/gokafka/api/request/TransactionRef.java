@@ -1,10 +1,10 @@
 package io.gokafka.api.request;
 
 /**
- * The transaction to which something is written.
+ * The transaction that a write belongs to.
  *
- * @param transactionalId the name that the producer keeps over restarts
- * @param joins whether the partition joins the transaction by this request, as from clients of Kafka's second transaction protocol (KIP-890). If
- *     not, it has joined before by {@link JoinTransaction}; the request is refused otherwise
+ * @param transactionalId the producer's transactional ID, which it keeps across restarts
+ * @param joins whether this request also adds the partition to the transaction, as in version 2 of Kafka's transaction protocol (KIP-890).
+ *     Otherwise {@link JoinTransaction} must have added it, or the request is rejected
  */
 public record TransactionRef(String transactionalId, boolean joins) {}

@@ -1,17 +1,17 @@
 package io.gokafka.api.request;
 
-/** What the last transaction of a producer is doing. */
+/** The state of a producer's last transaction. */
 public enum TransactionState {
-    /** None was begun yet. */
+    /** No transaction has been started yet. */
     EMPTY,
-    /** It is open. */
+    /** The transaction is open. */
     ONGOING,
-    /** It is decided that it takes effect; the partitions are being told. */
+    /** The commit is decided, and its markers are being written. */
     COMMITTING,
-    /** It is decided that it has no effect; the partitions are being told. */
+    /** The abort is decided, and its markers are being written. */
     ABORTING,
-    /** It has taken effect. */
+    /** The transaction was committed. */
     COMMITTED,
-    /** It had no effect. */
+    /** The transaction was aborted. */
     ABORTED
 }

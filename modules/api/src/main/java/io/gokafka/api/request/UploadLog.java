@@ -4,13 +4,13 @@ import io.gokafka.api.stability.Internal;
 import java.util.UUID;
 
 /**
- * Uploads one object of a pinned log. Only brokers may ask.
+ * Uploads one object of a pinned log. Inter-broker only.
  *
- * @param attempt names the pins
- * @param topicId the topic's id
+ * @param attempt identifies the pins
+ * @param topicId the topic's ID
  * @param partition the partition's number
  * @param from the first offset
- * @param term in which the sender leads the metadata
+ * @param term the sender's term as metadata leader
  */
 @Internal
 public record UploadLog(UUID attempt, UUID topicId, int partition, long from, long term)
@@ -27,7 +27,7 @@ public record UploadLog(UUID attempt, UUID topicId, int partition, long from, lo
      * @param end the offset after the object
      * @param size in bytes
      * @param checksum the CRC-32C of the object
-     * @param fingerprint of the batch before the end
+     * @param fingerprint the fingerprint of the last batch
      */
     public record Result(long id, long end, int size, int checksum, long fingerprint) implements Response {}
 }

@@ -3,11 +3,11 @@ package io.gokafka.api.request;
 import java.util.List;
 
 /**
- * Reads a backup's objects for a few seconds, and checks them. Fails with {@code UNKNOWN_BACKUP} or {@code OBJECT_STORE_FAILED}.
+ * Verifies a backup's objects, working for a few seconds per request. Fails with {@code UNKNOWN_BACKUP} or {@code OBJECT_STORE_FAILED}.
  *
- * @param backup a backup's id, the number at the id's start, or {@code latest}
+ * @param backup a backup's ID, its leading number, or {@code latest}
  * @param store the URL of an object store; empty for the brokers' {@code object-store}
- * @param from how many objects were checked before
+ * @param from the number of objects already verified
  */
 public record VerifyBackup(String backup, String store, int from) implements Request<VerifyBackup.Result> {
     @Override
@@ -16,13 +16,13 @@ public record VerifyBackup(String backup, String store, int from) implements Req
     }
 
     /**
-     * What was checked.
+     * The progress so far.
      *
-     * @param backup name this backup by its id in the next request
-     * @param next how many objects are checked now
-     * @param objects how many objects the backup has
-     * @param bytes the size of the checked objects, with those of earlier requests
-     * @param problems a sentence for each missing or damaged object of this request
+     * @param backup the backup, whose ID to use in the next request
+     * @param next the number of objects verified so far
+     * @param objects the total number of objects in the backup
+     * @param bytes the size of the objects verified so far, including by earlier requests
+     * @param problems a sentence for each missing or corrupt object that this request found
      */
     public record Result(Backup backup, int next, int objects, long bytes, List<String> problems) implements Response {
         public Result {

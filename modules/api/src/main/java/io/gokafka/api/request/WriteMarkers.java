@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Writes markers into partitions, which say that transactions have ended there. Sent by the transaction coordinator, and by operators who
- * end a transaction that was left open. A repetition changes nothing.
+ * Writes commit or abort markers to partitions. The transaction coordinator sends it, as do operators who end a hanging transaction. The
+ * request is idempotent.
  *
- * @param markers what to write; each is answered
+ * @param markers the markers to write, each of which gets a result
  */
 public record WriteMarkers(List<Marker> markers) implements Request<WriteMarkers.Result> {
     public WriteMarkers {
         markers = List.copyOf(markers);
     }
 
-    /** The leader of the first marker's partition; any broker without markers. Send one request for the partitions of each leader. */
+    /** The leader of the first marker's partition, or any broker if there are no markers. Send one request per leader. */
     @Override
     public Destination destination() {
         return markers.isEmpty()
@@ -27,12 +27,13 @@ public record WriteMarkers(List<Marker> markers) implements Request<WriteMarkers
     /**
      * The end of a transaction in one partition.
      *
-     * @param partition the partition; one of {@code __consumer_offsets} when offsets were committed in the transaction
-     * @param topicId the topic's id: a later topic of the same name gets no marker, the answer is {@code UNKNOWN_TOPIC_ID}; empty: whatever topic has the name
-     * @param producer the producer, as it goes on: with a higher epoch, its earlier instance is refused here from now on
-     * @param commits whether the records take effect
-     * @param coordinatorTerm the term of the coordinator that asks
-     * @param number that of the transaction ({@link JoinTransaction.Result}); 0 when it is not known: the one that is open
+     * @param partition the partition, which belongs to {@code __consumer_offsets} for offsets committed in the transaction
+     * @param topicId the topic's ID, so that a later topic with the same name gets no marker and fails with {@code UNKNOWN_TOPIC_ID}; empty
+     *     for whichever topic has the name
+     * @param producer the producer's ID and epoch from now on; a higher epoch fences its earlier instance in this partition
+     * @param commits true to commit, false to abort
+     * @param coordinatorTerm the term of the sending coordinator
+     * @param number the transaction's number ({@link JoinTransaction.Result}); 0 if unknown, which means the open one
      */
     public record Marker(
             TopicPartition partition,
@@ -43,9 +44,9 @@ public record WriteMarkers(List<Marker> markers) implements Request<WriteMarkers
             long number) {}
 
     /**
-     * What became of them.
+     * The outcomes.
      *
-     * @param failures why a marker was not written, in the order of the request; empty where it was
+     * @param failures in request order, why each marker was not written; empty for those that were
      */
     public record Result(List<Optional<Failure>> failures) implements Response {
         public Result {

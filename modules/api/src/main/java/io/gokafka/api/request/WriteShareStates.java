@@ -4,10 +4,10 @@ import io.gokafka.api.stability.Internal;
 import java.util.List;
 
 /**
- * Merges changes into the stored states of share groups. Only brokers may ask. Repeating the request, or changing the order of requests, does not
- * change the result.
+ * Merges changes into the stored states of share groups. Inter-broker only. The requests are idempotent, and their order does not affect
+ * the result.
  *
- * @param writes of groups in one partition of {@code __share_group_state}; at least one
+ * @param writes at least one write, all for groups in the same partition of {@code __share_group_state}
  */
 @Internal
 public record WriteShareStates(List<Write> writes) implements Request<WriteShareStates.Result> {
@@ -22,9 +22,9 @@ public record WriteShareStates(List<Write> writes) implements Request<WriteShare
     }
 
     /**
-     * The changes of one state; see {@link ShareState}.
+     * The changes to one state; see {@link ShareState}.
      *
-     * @param ranges without any, the write only checks the epoch and the term
+     * @param ranges if empty, the write only checks the epoch and the term
      */
     public record Write(
             ShareState.Key key,
@@ -46,9 +46,9 @@ public record WriteShareStates(List<Write> writes) implements Request<WriteShare
         }
     }
 
-    /** What became of a write. */
+    /** The outcome of a write. */
     public enum Outcome {
-        /** The write is on a majority's disks. */
+        /** The write is durable on a majority of replicas. */
         STORED,
         /** A newer leader has opened the state. The write may have been stored before that. */
         FENCED_TERM,

@@ -1,4 +1,4 @@
-/** The model of requests: the requests that a broker answers, as values, whatever the protocol that carried them. */
+/** The request model: the requests that a broker handles, as values that are independent of the wire protocol. */
 @NullMarked
 package io.gokafka.api.request;
 
