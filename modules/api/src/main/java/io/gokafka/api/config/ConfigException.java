@@ -1,10 +1,10 @@
 package io.gokafka.api.config;
 
-/** A configuration that cannot be used. The message is for the operator: what is wrong, what is allowed. */
+/** An invalid configuration. The message tells the operator what is wrong and what is allowed. */
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates one with a message for the operator. */
+    /** Creates an exception with a message for the operator. */
     public ConfigException(String message) {
         super(message);
     }

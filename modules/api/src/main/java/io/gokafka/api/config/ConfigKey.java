@@ -9,15 +9,15 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * One setting: its name, its type, its default and what it is for. The configuration reference is made from these, and a
- * name that no one declares stops the start.
+ * A setting's name, type, default and purpose. The configuration reference is generated from these keys, and a name that no key declares
+ * prevents startup.
  *
- * @param name in lower case with dashes, as {@code data-dir}
- * @param defaultText the default as a user would write it; empty when there is none
- * @param allowed what is allowed, for people, as {@code "1 to 65535"}
- * @param description one or two sentences, for people
- * @param parser turns the text into a value; throws {@link IllegalArgumentException} that says what is wrong
- * @param heapAllowance the largest default that a heap of 512 MiB affords, or 0 if the default does not depend on the heap
+ * @param name in lowercase with dashes, such as {@code data-dir}
+ * @param defaultText the default as a user would write it; empty if there is none
+ * @param allowed a human-readable description of the valid values, such as {@code "1 to 65535"}
+ * @param description one or two sentences for the reference
+ * @param parser converts text to a value, or throws an {@link IllegalArgumentException} that says what is wrong
+ * @param heapAllowance the largest default that a 512 MiB heap can afford, or 0 if the default does not depend on the heap
  * @param <T> the type of the value
  */
 public record ConfigKey<T>(
@@ -32,15 +32,15 @@ public record ConfigKey<T>(
         this(name, defaultText, allowed, description, parser, 0);
     }
 
-    /** The same size or count, with a default that shrinks with a heap below 512 MiB, to no less than a sixteenth. */
+    /** A copy of this size or count setting whose default shrinks on heaps below 512 MiB, to no less than a sixteenth. */
     public ConfigKey<T> followingHeap() {
         return followingHeap(Quantities.bytes(defaultText));
     }
 
     /**
-     * The same size or count, with a default that shrinks once the heap no longer affords it.
+     * A copy of this size or count setting whose default shrinks once the heap cannot afford it.
      *
-     * @param allowance the largest value that a heap of 512 MiB affords; a sixteenth of it must be an allowed value
+     * @param allowance the largest value that a 512 MiB heap can afford; a sixteenth of it must be a valid value
      */
     public ConfigKey<T> followingHeap(long allowance) {
         return new ConfigKey<>(
@@ -75,25 +75,25 @@ public record ConfigKey<T>(
         return new ConfigKey<>(name, defaultText, "host:port", description, HostPort::parse);
     }
 
-    /** A file or folder. */
+    /** A file or directory. */
     public static ConfigKey<Path> path(String name, String defaultText, String description) {
         return new ConfigKey<>(name, defaultText, "a path", description, Path::of);
     }
 
-    /** True or false, in any letter case. */
+    /** A case-insensitive {@code true} or {@code false}. */
     public static ConfigKey<Boolean> flag(String name, boolean defaultValue, String description) {
         return new ConfigKey<>(name, Boolean.toString(defaultValue), "true, false", description, Quantities::flag);
     }
 
-    /** A whole number within bounds, both included. */
+    /** An integer within inclusive bounds. */
     public static ConfigKey<Integer> integer(String name, int defaultValue, int min, int max, String description) {
         return new ConfigKey<>(name, Integer.toString(defaultValue), min + " to " + max, description, text ->
                 (int) checked(Quantities.number(text), min, max, text));
     }
 
     /**
-     * A number of bytes, plain or with a unit ({@code 64KiB}, {@code 1GiB}), within bounds. A plain number that can only be a slip is refused, see
-     * {@link Quantities#bytes(String, long)}.
+     * A size within bounds, in bytes or with a unit ({@code 64KiB}, {@code 1GiB}). A bare number that can only be a mistake is rejected;
+     * see {@link Quantities#bytes(String, long)}.
      */
     public static ConfigKey<Long> bytes(String name, String defaultText, long min, long max, String description) {
         return new ConfigKey<>(
@@ -110,8 +110,8 @@ public record ConfigKey<T>(
     }
 
     /**
-     * A time span with a unit ({@code 250ms}, {@code 10s}, {@code 7d}), or in milliseconds without one, within bounds. A plain number that can only be a
-     * slip is refused, see {@link Quantities#duration(String, Duration)}.
+     * A duration within bounds, in milliseconds or with a unit ({@code 250ms}, {@code 10s}, {@code 7d}). A bare number that can only be a
+     * mistake is rejected; see {@link Quantities#duration(String, Duration)}.
      */
     public static ConfigKey<Duration> duration(
             String name, String defaultText, Duration min, Duration max, String description) {
@@ -131,7 +131,7 @@ public record ConfigKey<T>(
                 });
     }
 
-    /** A list separated by commas; blanks around its items are dropped. */
+    /** A comma-separated list. Whitespace around the items is ignored. */
     public static ConfigKey<List<String>> list(String name, String defaultText, String description) {
         return new ConfigKey<>(
                 name,
@@ -144,7 +144,7 @@ public record ConfigKey<T>(
                         .toList());
     }
 
-    /** One of the constants of an enum, in lower case. */
+    /** An enum constant, in lowercase. */
     public static <E extends Enum<E>> ConfigKey<E> choice(String name, E defaultValue, String description) {
         E[] constants = defaultValue.getDeclaringClass().getEnumConstants();
         return new ConfigKey<>(

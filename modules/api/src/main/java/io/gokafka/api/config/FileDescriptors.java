@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * How many files this process may have open, connections included: what takes many of them leaves some for the others.
+ * Divides up the process's limit on open files and connections, so that no heavy user starves the others.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Thread-safe.
  */
 @Internal
 public final class FileDescriptors {
@@ -18,18 +18,18 @@ public final class FileDescriptors {
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final String NAME = "Max open files";
 
-    /** The program's own files, and connections to other brokers. */
+    /** Reserved for the program's own files and its connections to other brokers. */
     private static final long OWN = 1024;
 
-    /** The most that a storage keeps open by default. */
+    /** The default maximum that a storage plugin keeps open. */
     private static final int STORAGE = 8192;
 
-    /** RocksDB needs so many. */
+    /** The minimum that RocksDB needs. */
     private static final int MIN_FOR_STORAGE = 32;
 
     private FileDescriptors() {}
 
-    /** The limit that is in force; empty when there is none, as on Windows. */
+    /** The current limit; empty if there is none, as on Windows. */
     public static OptionalLong limit() {
         try {
             return limit(Files.readAllLines(LIMITS));
@@ -38,7 +38,7 @@ public final class FileDescriptors {
         }
     }
 
-    /** Slower than Linux's file. By reflection, because a client's runtime may lack the module {@code jdk.management}. */
+    /** Slower than reading Linux's file. Uses reflection because a client's runtime may lack the {@code jdk.management} module. */
     static OptionalLong limitOfJvm() {
         try {
             Class<?> unix = Class.forName("com.sun.management.UnixOperatingSystemMXBean");
@@ -55,37 +55,37 @@ public final class FileDescriptors {
     }
 
     /**
-     * The same.
+     * Parses the limit from Linux's table.
      *
-     * @param limits as Linux tells them: on each line a name, the limit in force, and the highest one that may be asked for
+     * @param limits its lines, each with a name, the soft limit and the hard limit
      */
     public static OptionalLong limit(List<String> limits) {
         return limits.stream()
                 .filter(line -> line.startsWith(NAME))
                 .map(line -> line.substring(NAME.length()).strip().split(" +")[0])
-                .filter(soft -> soft.matches("\\d{1,18}")) // else there is none
+                .filter(soft -> soft.matches("\\d{1,18}")) // otherwise it is unlimited
                 .mapToLong(Long::parseLong)
                 .findFirst();
     }
 
     /**
-     * As many files as are wanted, or a part of the limit when that is less.
+     * The requested number of files, capped at a fraction of the limit.
      *
      * @param wanted 1 or more
-     * @param parts 8 for an eighth of the limit; 1 or more
-     * @param least the part counts as this many when it is less; 1 or more
+     * @param parts the fraction's denominator, such as 8 for an eighth; 1 or more
+     * @param least the lowest that the cap may be; 1 or more
      */
     public static int share(int wanted, int parts, int least) {
         return share(limit(), wanted, parts, least);
     }
 
-    /** The same under a given limit. */
+    /** Like {@link #share(int, int, int)}, with a given limit. */
     static int share(OptionalLong limit, int wanted, int parts, int least) {
         return limit.isEmpty() ? wanted : (int) Math.min(wanted, Math.max(least, limit.getAsLong() / parts));
     }
 
     /**
-     * How many files a storage may keep open: as many as are wanted, or a quarter of the limit when that is less.
+     * The number of files that a storage plugin may keep open: the requested number, capped at a quarter of the limit.
      *
      * @param wanted 1 or more
      */
@@ -98,11 +98,11 @@ public final class FileDescriptors {
     }
 
     /**
-     * As many connections of clients as are wanted, or as there is room for beside the logs; then the log says so.
+     * The requested number of client connections, capped at the room that the logs leave. Logs a message if the cap applies.
      *
-     * @param setting the name of the setting that wants them
+     * @param setting the name of the setting that requests them
      * @param wanted 1 or more
-     * @param quarters how much of the room this kind of connection may take, 1 to 4
+     * @param quarters how many quarters of the room this kind of connection may use, 1 to 4
      */
     public static int connections(String setting, int wanted, int quarters) {
         OptionalLong limit = limit();
@@ -120,19 +120,19 @@ public final class FileDescriptors {
         return room;
     }
 
-    /** The connections that there is room for under a limit. */
+    /** The number of connections that fit under a limit. */
     static int room(long limit, int quarters) {
         long left = limit - Math.min(OWN + ofStorage(OptionalLong.of(limit), STORAGE), limit / 2);
         return Math.clamp(left / 4 * quarters, 1, Integer.MAX_VALUE);
     }
 
     /**
-     * Opens the files that a plugin's classes are in. They are opened when they are needed, else: a class that is not found for want of a
-     * descriptor is not looked for again, and the plugin of no use until the broker is started anew.
+     * Opens the files that contain a plugin's classes, which would otherwise be opened on demand. If a class fails to load for lack of a
+     * file descriptor, the JVM never retries it, and the plugin is unusable until the broker restarts.
      */
     public static void openClassesOf(Class<?> plugin) {
         ClassLoader classes = plugin.getClassLoader();
-        if (classes.getResource("META-INF/of-no-module") != null) { // is looked for in all of them
+        if (classes.getResource("META-INF/of-no-module") != null) { // the lookup searches all of them
             LOG.log(System.Logger.Level.DEBUG, "Found an unexpected resource");
         }
     }

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Puts a failed file operation into words. Java's own messages often have only the path, and leave the reason to the class name. */
+/** Explains a failed file operation. Java's own messages often contain only the path, with the reason implied by the class name. */
 @Internal
 public final class FileErrors {
     private FileErrors() {}
@@ -32,7 +32,7 @@ public final class FileErrors {
         return reason + remedy(failure, reason.toLowerCase(Locale.ROOT));
     }
 
-    /** A failure's message, followed by the explanation of the file operation that caused it, unless the message has a reason already. */
+    /** A failure's message, followed by the explanation of the file operation that caused it, unless the message already gives a reason. */
     public static String withCause(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         Throwable cause = failure;
@@ -57,14 +57,14 @@ public final class FileErrors {
         };
     }
 
-    /** A container's user may have another name on the host, or none at all, so Linux's id is added. */
+    /** A container's user may have a different name on the host, or none at all, so the numeric ID is added. */
     private static String user() {
         String name = System.getProperty("user.name", "?");
         return userId().map(id -> name.equals("?") ? "uid " + id : "user '" + name + "' (uid " + id + ")")
                 .orElse("user '" + name + "'");
     }
 
-    /** The id of this process's user; empty on other systems than Linux. */
+    /** This process's user ID; empty on systems other than Linux. */
     public static Optional<String> userId() {
         try {
             return Optional.of(

@@ -3,8 +3,8 @@ package io.gokafka.api.config;
 import io.gokafka.api.stability.Internal;
 
 /**
- * Converts limits that suit the default heap of 512 MiB to another heap. Below the default they shrink faster than the heap, because a
- * broker needs its first 64 MiB whatever its clients do.
+ * Scales limits chosen for the default 512 MiB heap to another heap size. Below the default they shrink faster than the heap, because a
+ * broker needs its first 64 MiB regardless of load.
  *
  * @param heapBytes the maximum heap size
  */
@@ -17,7 +17,7 @@ public record HeapScale(long heapBytes) {
     private static final long BASE = 64L << 20;
     private static final double MIN_FACTOR = 1.0 / 16;
 
-    /** The counterpart of a number of bytes or items that fits the default heap; from 1 to {@link Integer#MAX_VALUE}. */
+    /** Scales a number of bytes or items chosen for the default heap. The result is between 1 and {@link Integer#MAX_VALUE}. */
     public int scale(long atDefaultHeap) {
         double factor = heapBytes >= DEFAULT_HEAP
                 ? (double) heapBytes / DEFAULT_HEAP

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Booleans, numbers, sizes and time spans as people write them. Settings read their values here, wherever they are set. */
+/** Parses and formats human-readable booleans, numbers, sizes and durations. All settings use it, wherever they are set. */
 public final class Quantities {
     private static final Pattern FORM = Pattern.compile("([-+]?[0-9]{1,19})\\s*([A-Za-z]*)");
     private static final Duration LONG = Duration.ofSeconds(10);
@@ -16,7 +16,7 @@ public final class Quantities {
     private Quantities() {}
 
     /**
-     * {@code true} or {@code false}, in any letter case, as Kafka reads them.
+     * Parses {@code true} or {@code false}, ignoring case as Kafka does.
      *
      * @throws IllegalArgumentException for any other text
      */
@@ -28,7 +28,7 @@ public final class Quantities {
         };
     }
 
-    /** A plain whole number. */
+    /** Parses a plain integer. */
     public static long number(String text) {
         Matcher form = matched(text, "an integer");
         if (!form.group(2).isEmpty()) {
@@ -37,7 +37,10 @@ public final class Quantities {
         return Long.parseLong(form.group(1));
     }
 
-    /** Bytes: {@code 512}, {@code 64KiB}, {@code 16MiB}, {@code 1GiB}, {@code 2TiB}; {@code K M G T} mean the same. */
+    /**
+     * Parses a size such as {@code 512}, {@code 64KiB}, {@code 16MiB}, {@code 1GiB} or {@code 2TiB}. The suffixes {@code K M G T} mean the
+     * same.
+     */
     public static long bytes(String text) {
         Matcher form = matched(text, "a size, such as 512, 64KiB, 16MiB or 1GiB");
         int shift = switch (form.group(2).toLowerCase(Locale.ROOT)) {
@@ -51,7 +54,7 @@ public final class Quantities {
         return Math.multiplyExact(Long.parseLong(form.group(1)), 1L << shift);
     }
 
-    /** A time span: {@code 250ms}, {@code 10s}, {@code 5m}, {@code 2h}, {@code 7d}; a plain number is milliseconds. */
+    /** Parses a duration such as {@code 250ms}, {@code 10s}, {@code 5m}, {@code 2h} or {@code 7d}. A bare number is in milliseconds. */
     public static Duration duration(String text) {
         Matcher form = matched(text, "a duration, such as 250ms, 10s, 5m, 2h or 7d");
         long amount = Long.parseLong(form.group(1));
@@ -66,11 +69,11 @@ public final class Quantities {
     }
 
     /**
-     * A time span as {@link #duration(String)} reads it, unless it can only be a slip: a plain number below a second, other than 0, where more than ten
-     * seconds are usual. {@code 7} for a week would be 7 milliseconds.
+     * Like {@link #duration(String)}, but rejects an obvious mistake: a nonzero bare number below one second, where more than ten seconds
+     * is usual. For example, {@code 7} meant as a week would be 7 milliseconds.
      *
-     * @param usual the default, or what is usual where there is none
-     * @throws IllegalArgumentException when it is no time span, or a slip; it says how to write either meaning
+     * @param usual the default, or a typical value if there is none
+     * @throws IllegalArgumentException if the text is not a duration or is such a mistake; the message shows how to write either meaning
      */
     public static Duration duration(String text, Duration usual) {
         Duration span = duration(text);
@@ -81,11 +84,11 @@ public final class Quantities {
     }
 
     /**
-     * An amount of bytes as {@link #bytes(String)} reads it, unless it can only be a slip: a plain number below 1 KiB, other than 0, where 1 MiB or more
-     * is usual. {@code 16} for 16 MiB would be 16 bytes.
+     * Like {@link #bytes(String)}, but rejects an obvious mistake: a nonzero bare number below 1 KiB, where 1 MiB or more is usual. For
+     * example, {@code 16} meant as 16 MiB would be 16 bytes.
      *
-     * @param usual the default, or what is usual where there is none
-     * @throws IllegalArgumentException when it is no amount of bytes, or a slip; it says how to write either meaning
+     * @param usual the default, or a typical value if there is none
+     * @throws IllegalArgumentException if the text is not a size or is such a mistake; the message shows how to write either meaning
      */
     public static long bytes(String text, long usual) {
         long bytes = bytes(text);
@@ -95,7 +98,7 @@ public final class Quantities {
         return bytes;
     }
 
-    /** Advice for people, if a time span such as {@code 6M} may mean months. {@link #duration(String)} reads such a span as minutes. */
+    /** A hint if a duration such as {@code 6M} might mean months, since {@link #duration(String)} reads it as minutes. */
     public static Optional<String> ambiguity(String span) {
         Matcher form = FORM.matcher(span.strip());
         if (!form.matches() || !form.group(2).equals("M")) {

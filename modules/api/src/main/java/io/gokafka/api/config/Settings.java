@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 /**
  * The text of a configuration, read through {@link ConfigKey keys}. Immutable.
  *
- * @param values key to text; a key that is absent has its default
+ * @param values the text of each key; absent keys have their defaults
  */
 public record Settings(Map<String, String> values) {
     public Settings {
         values = Map.copyOf(values);
     }
 
-    /** Nothing set: every key has its default. */
+    /** Empty settings, in which every key has its default. */
     public static Settings defaults() {
         return new Settings(Map.of());
     }
@@ -53,7 +53,7 @@ public record Settings(Map<String, String> values) {
         return new Settings(resolved);
     }
 
-    /** Whether the configuration names the key. */
+    /** Whether the key is set explicitly. */
     public boolean isSet(ConfigKey<?> key) {
         return values.containsKey(key.name());
     }

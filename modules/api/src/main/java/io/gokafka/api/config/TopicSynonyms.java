@@ -3,10 +3,10 @@ package io.gokafka.api.config;
 import io.gokafka.api.stability.Internal;
 import java.util.Map;
 
-/** The names by which Apache Kafka's brokers have the defaults of topic settings. */
+/** The names of the Apache Kafka broker settings that hold the defaults of topic settings. */
 @Internal
 public final class TopicSynonyms {
-    /** The broker's name for each topic setting that has one. */
+    /** Maps each topic setting to its broker setting, if it has one. */
     public static final Map<String, String> ON_BROKERS = Map.ofEntries(
             Map.entry("cleanup.policy", "log.cleanup.policy"),
             Map.entry("compression.gzip.level", "compression.gzip.level"),

@@ -4,7 +4,7 @@ import io.gokafka.api.stability.Internal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Recognises slips in a setting's value: the syntax of other file formats, and missing units. Pure. */
+/** Detects common mistakes in a setting's value, namely syntax from other file formats and missing units. All methods are pure. */
 @Internal
 public final class ValueSlips {
     private static final Pattern QUOTED = Pattern.compile("(?s)[\"'\u201c\u201e\u2018].*[\"'\u201c\u201d\u2019]");
@@ -16,7 +16,7 @@ public final class ValueSlips {
 
     private ValueSlips() {}
 
-    /** Advice for people, if the value has quotes around it or what looks like a comment behind it. */
+    /** A hint if the value is quoted, or is followed by what looks like a comment. */
     public static Optional<String> advice(String value) {
         return quotes(value)
                 .or(() -> COMMENT.matcher(value).find()
@@ -24,7 +24,7 @@ public final class ValueSlips {
                         : Optional.empty());
     }
 
-    /** Advice for people, if the value has quotes around it. The advice does not repeat the value, which may be a password. */
+    /** A hint if the value is quoted. It does not repeat the value, which may be a password. */
     public static Optional<String> quotes(String value) {
         return QUOTED.matcher(value).matches()
                 ? Optional.of("quotes are treated as part of the value, so remove them")
@@ -49,7 +49,10 @@ public final class ValueSlips {
                 : Optional.empty();
     }
 
-    /** A line {@code key=value} without the no-break and zero-width spaces around the key that a web page leaves. Other lines stay as they are. */
+    /**
+     * Strips the no-break and zero-width spaces that copying from a web page leaves around the key of a {@code key=value} line. Other lines
+     * are returned unchanged.
+     */
     public static String withBareKey(String line) {
         return SPACED_KEY.matcher(line).replaceFirst("$1=");
     }

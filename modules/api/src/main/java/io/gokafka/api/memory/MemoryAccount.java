@@ -12,23 +12,24 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * All budgets of one heap. Each budget has its own limit. The <i>pooled</i> budgets also share a third of the heap, so a new way to read
- * cannot add to what all readers take. The other budgets belong to the write path, whose settings keep room beside the pool.
+ * All of the memory budgets of one heap. Each budget has its own limit. The <i>pooled</i> budgets also share a third of the heap, so adding
+ * another read path cannot increase the total that readers use. The other budgets belong to the write path, whose settings leave room for
+ * the pool.
  *
- * <p><b>Threading.</b> Safe for use by several threads; nothing here waits.
+ * <p><b>Threading.</b> Thread-safe, and never blocks.
  */
 @Internal
 public final class MemoryAccount {
-    /** The account of this process. Brokers in one process share the heap, and so the account. */
+    /** This process's account. Brokers in the same process share the heap, and therefore the account. */
     public static final MemoryAccount HEAP =
             new MemoryAccount(Runtime.getRuntime().maxMemory());
 
     /**
-     * The budgets of one name at one moment.
+     * A snapshot of the budgets with one name.
      *
-     * @param used bytes
-     * @param limit bytes
-     * @param waits how many reservations had to wait
+     * @param used in bytes
+     * @param limit in bytes
+     * @param waits the number of reservations that had to wait
      */
     public record Usage(String name, boolean isPooled, long used, long limit, long waits) {}
 
@@ -41,10 +42,10 @@ public final class MemoryAccount {
     private final AtomicLong pooled = new AtomicLong();
     private final Queue<Entry> entries = new ConcurrentLinkedQueue<>();
 
-    /** The first thread that waits at each budget. */
+    /** The first waiting thread of each budget. */
     private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
 
-    /** An account without budgets, for a heap of so many bytes. */
+    /** Creates an empty account for a heap of this size. */
     public MemoryAccount(long heapBytes) {
         this.heapBytes = heapBytes;
     }
@@ -69,7 +70,7 @@ public final class MemoryAccount {
         return open(name, true, limit);
     }
 
-    /** Opens a budget of the write path. Readers cannot take its bytes. */
+    /** Opens a budget for the write path, which readers cannot use. */
     public MemoryBudget separate(String name, long limit) {
         return open(name, false, limit);
     }
@@ -90,7 +91,7 @@ public final class MemoryAccount {
         }
     }
 
-    /** The budgets, in the order of their names. */
+    /** The budgets, sorted by name. */
     public List<Usage> usage() {
         forgetUnreachable();
         Map<String, Usage> byName = new TreeMap<>();
@@ -109,7 +110,10 @@ public final class MemoryAccount {
         return List.copyOf(byName.values());
     }
 
-    /** What the pool has for a budget that holds {@code used} bytes. Each budget keeps a small share, so that no budget starves another. */
+    /**
+     * The room left in the pool for a budget that holds {@code used} bytes. Each budget is guaranteed a small share, so that none starves
+     * another.
+     */
     long poolRoom(long used) {
         return Math.max(poolLimit() - pooled.get(), partOfHeap(128) - used);
     }
@@ -123,7 +127,7 @@ public final class MemoryAccount {
         }
     }
 
-    /** Tries again whenever bytes are given back; false when the deadline of {@link System#nanoTime} has passed. */
+    /** Retries the attempt whenever bytes are released. Returns false once the {@link System#nanoTime} deadline has passed. */
     boolean await(BooleanSupplier attempt, long deadline) throws InterruptedException {
         waiting.add(Thread.currentThread());
         try {

@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The heap that one kind of work may hold. {@link MemoryAccount} opens budgets. All amounts are bytes.
+ * The heap memory that one kind of work may hold, in bytes. Budgets are opened with {@link MemoryAccount}.
  *
- * <p>A thread that holds a reservation must not wait at the same budget again. A thread may wait at another budget: an empty budget grants
- * any one reservation, even beyond the limits.
+ * <p>A thread that holds a reservation must not wait on the same budget again. It may wait on a different one, because an unused budget
+ * grants any single reservation, even beyond the limits.
  *
- * <p><b>Threading.</b> Safe for use by several threads. Only {@code reserve} waits, in the order of the calls.
+ * <p><b>Threading.</b> Thread-safe. Only {@code reserve} blocks, and callers are served in order.
  */
 public final class MemoryBudget {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -21,7 +21,7 @@ public final class MemoryBudget {
     private final MemoryAccount account;
     private final MemoryAccount.Balance balance;
 
-    /** Held by the first thread that waits, so that small reservations do not pass a large one for ever. */
+    /** Held by the first waiting thread, so that small reservations cannot starve a large one. */
     private final ReentrantLock turn = new ReentrantLock(true);
 
     MemoryBudget(MemoryAccount account, MemoryAccount.Balance balance) {
@@ -34,12 +34,12 @@ public final class MemoryBudget {
         return balance.limit();
     }
 
-    /** What is held now. */
+    /** The bytes currently held. */
     public long used() {
         return balance.used().get();
     }
 
-    /** What the budget and the pool have left; negative beyond a limit. */
+    /** The bytes left in both the budget and the pool; negative if a limit is exceeded. */
     public long available() {
         return room(used());
     }
@@ -48,20 +48,21 @@ public final class MemoryBudget {
         return balance.isPooled() ? Math.min(limit() - used, account.poolRoom(used)) : limit() - used;
     }
 
-    /** Whether a thread waits. Holders should then give back what they can do without. */
+    /** Whether a thread is waiting, in which case holders should release what they can spare. */
     public boolean isWanted() {
         return turn.isLocked() || turn.hasQueuedThreads();
     }
 
-    /** As {@link #reserve(long, Duration)}, with a timeout of 5 seconds. */
+    /** Like {@link #reserve(long, Duration)}, with a timeout of 5 seconds. */
     public Reservation reserve(long bytes) {
         return reserve(bytes, TIMEOUT);
     }
 
     /**
-     * Reserves bytes, and waits for room.
+     * Reserves bytes, waiting for room if necessary.
      *
-     * @throws RequestException {@code OVERLOADED} after the timeout; {@code UNAVAILABLE} when the caller is interrupted, whose interrupt flag stays set
+     * @throws RequestException {@code OVERLOADED} after the timeout, or {@code UNAVAILABLE} if the caller is interrupted, in which case its
+     *     interrupt flag stays set
      */
     public Reservation reserve(long bytes, Duration timeout) {
         try {
@@ -90,25 +91,28 @@ public final class MemoryBudget {
         }
     }
 
-    /** For a caller that can do with less: reserves only while half of the budget stays free, and nobody waits. */
+    /** Reserves bytes only if half of the budget would remain free and no thread is waiting. For callers that can make do with less. */
     public Optional<Reservation> reserveSpare(long bytes) {
         return used() + bytes <= limit() / 2 && !isWanted() && tryTake(bytes)
                 ? Optional.of(new Reservation(this, bytes))
                 : Optional.empty();
     }
 
-    /** Reserves at once, even beyond the limits. For work that a fixed number of threads bounds. Other pooled budgets get less meanwhile. */
+    /**
+     * Reserves bytes immediately, even beyond the limits, which leaves less for the other pooled budgets. For work that is bounded by a
+     * fixed number of threads.
+     */
     public Reservation reserveAnyway(long bytes) {
         add(bytes);
         return new Reservation(this, bytes);
     }
 
-    /** Takes bytes if they are {@linkplain #available available}. For a holder that keeps its own count, and calls {@link #giveBack}. */
+    /** Takes bytes if they are {@linkplain #available available}. For a holder that keeps its own count and calls {@link #giveBack}. */
     public boolean tryTake(long bytes) {
         return take(bytes, false);
     }
 
-    /** Counts bytes that are held already. The holder stops or shrinks while nothing is {@linkplain #available available}. */
+    /** Counts bytes that are already in use. The holder must stop or shrink while nothing is {@linkplain #available available}. */
     public void add(long bytes) {
         balance.used().addAndGet(bytes);
         account.changed(balance, bytes);

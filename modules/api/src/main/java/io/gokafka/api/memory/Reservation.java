@@ -2,7 +2,7 @@ package io.gokafka.api.memory;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bytes of a {@link MemoryBudget}, until the reservation is closed. Safe for use by several threads. */
+/** Bytes held in a {@link MemoryBudget} until the reservation is closed. Thread-safe. */
 public final class Reservation implements AutoCloseable {
     private final MemoryBudget budget;
     private final AtomicLong held;
@@ -12,7 +12,7 @@ public final class Reservation implements AutoCloseable {
         this.held = new AtomicLong(bytes);
     }
 
-    /** Gives back all but so many bytes. */
+    /** Releases all but this many bytes. */
     public void shrinkTo(long bytes) {
         long before = held.getAndAccumulate(bytes, Math::min);
         if (before > bytes) {
@@ -20,7 +20,7 @@ public final class Reservation implements AutoCloseable {
         }
     }
 
-    /** Gives all bytes back; further calls do nothing. */
+    /** Releases all bytes. Further calls do nothing. */
     @Override
     public void close() {
         shrinkTo(0);

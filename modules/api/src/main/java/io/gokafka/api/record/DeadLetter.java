@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The contents of a dead letter's headers (KIP-1191): which share group gave up on which record. Immutable.
  *
- * @param topicId the ID of the record's topic; empty in dead letters written by Apache Kafka or by earlier versions
+ * @param topicId the ID of the record's topic; empty in dead letters written by Apache Kafka or by a version that did not record it
  * @param recordTimestamp the original record's timestamp, in epoch milliseconds; present only in a dead letter without a copy, and only if
  *     the record could be read
  * @param deliveryCount 0 if the dead letter does not specify it

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * One record of a log. The arrays are shared, not copied, so do not modify them.
  *
  * @param offset its position in the partition, from 0
- * @param timestamp milliseconds since 1970-01-01 UTC
+ * @param timestamp milliseconds since the epoch-01-01 UTC
  * @param key the key's bytes, or null
  * @param value the value's bytes, or null (a tombstone in a compacted topic)
  * @param headers in the order in which they were written

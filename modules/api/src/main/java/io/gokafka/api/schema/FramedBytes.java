@@ -9,11 +9,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key or a value that names its schema: before the payload, as {@link WireFormat} says, or in a header of the record. The header has a
- * byte 1 and a GUID, or a byte 0 and an id. Protobuf's message indexes follow in the header. A header counts before a prefix, as in
- * Confluent's deserializers.
+ * A key or value that identifies its schema, either in a prefix (see {@link WireFormat}) or in a record header. The header holds the byte 1
+ * and a GUID, or the byte 0 and an ID, followed by any Protobuf message indexes. As in Confluent's deserializers, a header takes precedence
+ * over a prefix.
  *
- * <p>The object shares the bytes that it was made of, and changes no buffer's position. Safe for use by several threads.
+ * <p>An instance shares the bytes that it was created from, and never changes a buffer's position. Thread-safe.
  */
 public final class FramedBytes {
     /** The header that names the schema of a record's key. */
@@ -36,12 +36,12 @@ public final class FramedBytes {
         this.tail = tail;
     }
 
-    /** A record's key. Empty when the key is null or names no schema. */
+    /** A record's key; empty if it is null or identifies no schema. */
     public static Optional<FramedBytes> ofKey(Record record) {
         return of(record.key(), KEY_HEADER, record.headers());
     }
 
-    /** A record's value. Empty when the value is null or names no schema. */
+    /** A record's value; empty if it is null or identifies no schema. */
     public static Optional<FramedBytes> ofValue(Record record) {
         return of(record.value(), VALUE_HEADER, record.headers());
     }
@@ -59,10 +59,10 @@ public final class FramedBytes {
     }
 
     /**
-     * The remaining bytes of a key or a value. Empty when neither the header nor the bytes name a schema. No schema has the id 0, with
-     * which small binary numbers begin.
+     * Wraps the remaining bytes of a key or value; empty if neither they nor the header identify a schema. No schema has ID 0, which is how
+     * small binary numbers begin.
      *
-     * @param header the value of the last {@link #KEY_HEADER} or {@link #VALUE_HEADER}; null when the record has none
+     * @param header the value of the last {@link #KEY_HEADER} or {@link #VALUE_HEADER}; null if the record has none
      */
     public static Optional<FramedBytes> of(ByteBuffer bytes, @Nullable ByteBuffer header) {
         if (header == null) {
@@ -83,12 +83,12 @@ public final class FramedBytes {
                 : Optional.of(new FramedBytes(SchemaKey.of(id), named, WireFormat.HEADER_LENGTH, tail));
     }
 
-    /** The schema's id or GUID. */
+    /** The schema's ID or GUID. */
     public SchemaKey schema() {
         return schema;
     }
 
-    /** The bytes behind the id or the GUID. For Protobuf, they begin with the message indexes. */
+    /** The bytes after the ID or GUID. For Protobuf, they begin with the message indexes. */
     public ByteBuffer afterSchema() {
         return head.duplicate();
     }

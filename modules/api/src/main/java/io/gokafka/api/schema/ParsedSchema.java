@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A valid schema, with its references resolved. Parsing costs far more than one record's conversion, so keep the object in a cache.
+ * A valid schema, with its references resolved. Parsing costs far more than converting a record, so cache the object.
  *
  * <p><b>Lifecycle.</b> Immutable, with nothing to close.
  *
@@ -17,54 +17,57 @@ public interface ParsedSchema {
     /** The text that a registry stores and returns. Parsing this text with the same references gives the same text and identity. */
     String text();
 
-    /** The text with line breaks and indentation, for people and for line-by-line differences. */
+    /** The text with line breaks and indentation, for display and line-by-line diffs. */
     String displayText();
 
     /**
-     * A SHA-256 digest in 64 hexadecimal digits, for look-ups. Spellings of one schema have one identity: spaces, comments and the
-     * serialized form make no difference. Defaults and documentation strings do. The format and the references are not part of the
-     * identity, so a registry compares them as well.
+     * A SHA-256 digest as 64 hexadecimal digits, for lookups. Different spellings of a schema have the same identity: whitespace, comments
+     * and the serialized form do not affect it, but defaults and documentation strings do. The format and the references are not part of
+     * it, so a registry must compare them separately.
      */
     String identity();
 
     /**
-     * As {@link #identity}, but also equal for a text that a client has parsed and printed in an order of its own. Protobuf schemas with
-     * one such digest may have their nested messages at other positions, so the digest must not choose the id of a record.
+     * Like {@link #identity}, but also equal for a text that a client has parsed and printed in a different order. Protobuf schemas with
+     * the same digest may have their nested messages at different positions, so it must not be used to choose a record's schema ID.
      */
     default String unorderedIdentity() {
         return identity();
     }
 
-    /** The schema for {@code normalize=true}: what has no meaningful order is sorted. Both schemas read and write the same records. */
+    /**
+     * The schema for {@code normalize=true}, in which everything without a meaningful order is sorted. It reads and writes the same records
+     * as this one.
+     */
     ParsedSchema normalized();
 
     /**
-     * As {@link #normalized}, for a client that asks for the normalization itself. Confluent's Java serializer then counts no entry of a
-     * Protobuf map, although its text declares the entries.
+     * Like {@link #normalized}, for a client that requests normalization itself. Confluent's Java serializer then does not count Protobuf
+     * map entries, even though its text declares them.
      */
     default ParsedSchema normalizedByClient() {
         return normalized();
     }
 
     /**
-     * A digest for finding a version of a subject that has another {@link #identity}, and reads and writes the same records. For Avro, the
-     * digest covers the schema with its referenced types written out. Empty when the identity alone finds all such versions.
+     * A digest for finding a version of a subject that has a different {@link #identity} but reads and writes the same records. For Avro,
+     * the digest covers the schema with its referenced types inlined. Empty if the identity alone finds all such versions.
      */
     default Optional<String> resolvedIdentity() {
         return Optional.empty();
     }
 
-    /** The answer to {@code format=serialized}: a {@code FileDescriptorProto} in Base64 for Protobuf. Empty for the other formats. */
+    /** The result of {@code format=serialized}: for Protobuf, a Base64-encoded {@code FileDescriptorProto}. Empty for other formats. */
     default Optional<String> serializedText() {
         return Optional.empty();
     }
 
     /**
-     * Compares this schema, the new one, with an earlier version. For the level {@code FULL}, call it with both directions.
+     * Compares this new schema with an earlier version. For {@code FULL} compatibility, call it once per direction.
      *
-     * @return empty when the schemas are compatible, else at most {@link SchemaLimits#MAX_INCOMPATIBILITIES} reasons. A schema of another
-     *     format gives {@link Incompatibility#otherFormat}.
-     * @throws SchemaException.LimitExceeded when the comparison takes more than {@link SchemaLimits#MAX_STEPS}
+     * @return empty if the schemas are compatible; otherwise at most {@link SchemaLimits#MAX_INCOMPATIBILITIES} reasons. A schema of
+     *     another format gives {@link Incompatibility#otherFormat}.
+     * @throws SchemaException.LimitExceeded if the comparison takes more than {@link SchemaLimits#MAX_STEPS}
      */
     List<Incompatibility> compareWith(ParsedSchema earlier, Direction direction);
 
@@ -74,28 +77,28 @@ public interface ParsedSchema {
     }
 
     /**
-     * Which of {@link #messageNames} a record is. Only the bytes that name the message need to be there.
+     * Which of {@link #messageNames} a record is. Only the bytes that identify the message need to be present.
      *
-     * @throws SchemaException.InvalidData when the bytes name no message of the schema
+     * @throws SchemaException.InvalidData if they identify no message of the schema
      */
     default Optional<String> messageName(byte[] payload) {
         return Optional.empty();
     }
 
     /**
-     * Converts one JSON value into a record's payload. {@link WireFormat#frame} makes the key or the value of the payload.
+     * Converts one JSON value into a record's payload. Use {@link WireFormat#frame} to turn it into a key or value.
      *
      * @param message one of {@link #messageNames}, with or without its package; empty for the default
-     * @return the bytes that follow the schema's id. For Protobuf they begin with the message indexes.
-     * @throws SchemaException.InvalidData when the text is not JSON, does not fit the schema, or is beyond {@link SchemaLimits}
+     * @return the bytes that follow the schema's ID. For Protobuf they begin with the message indexes.
+     * @throws SchemaException.InvalidData if the text is not JSON, does not match the schema, or exceeds {@link SchemaLimits}
      */
     byte[] encode(String json, Optional<String> message);
 
     /**
      * Converts a record's payload into JSON. {@link #encode} accepts the result.
      *
-     * @param payload the result of {@link WireFormat#payload}; not changed
-     * @throws SchemaException.InvalidData when the bytes do not fit the schema, or are beyond {@link SchemaLimits}
+     * @param payload the result of {@link WireFormat#payload}; not modified
+     * @throws SchemaException.InvalidData if the bytes do not match the schema, or exceed {@link SchemaLimits}
      */
     Decoded decode(byte[] payload);
 

@@ -1,6 +1,6 @@
 package io.gokafka.api.schema;
 
-/** A refusal of a schema or a record. The message is complete and meant for people: it includes the line and column, or the field. */
+/** A schema or record was rejected. The message is complete and human-readable, and includes the line and column or the field. */
 public abstract sealed class SchemaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,7 @@ public abstract sealed class SchemaException extends RuntimeException {
     public static final class UnknownFormat extends SchemaException {
         private static final long serialVersionUID = 1L;
 
-        /** A refusal with this message. */
+        /** Creates an exception with this message. */
         public UnknownFormat(String message) {
             super(message);
         }
@@ -25,49 +25,49 @@ public abstract sealed class SchemaException extends RuntimeException {
         private final int line;
         private final int column;
 
-        /** A problem that has no place in the text. */
+        /** A problem without a position in the text. */
         public InvalidSchema(String problem) {
             super(problem);
             this.line = 0;
             this.column = 0;
         }
 
-        /** A problem at a place in the text. Lines and columns count from 1. */
+        /** A problem at a position in the text. Lines and columns start at 1. */
         public InvalidSchema(int line, int column, String problem) {
             super("line " + line + ", column " + column + ": " + problem);
             this.line = line;
             this.column = column;
         }
 
-        /** The line, from 1; 0 when the problem has no place. */
+        /** The line, starting at 1; 0 if the problem has no position. */
         public int line() {
             return line;
         }
 
-        /** The column in characters, from 1; 0 when the problem has no place. */
+        /** The column in characters, starting at 1; 0 if the problem has no position. */
         public int column() {
             return column;
         }
     }
 
-    /** A schema or a comparison is beyond {@link SchemaLimits}. The refusal says nothing about compatibility. */
+    /** A schema or comparison exceeds {@link SchemaLimits}. This says nothing about compatibility. */
     public static final class LimitExceeded extends SchemaException {
         private static final long serialVersionUID = 1L;
 
-        /** A refusal whose message names the limit. */
+        /** Creates an exception whose message names the limit. */
         public LimitExceeded(String message) {
             super(message);
         }
     }
 
-    /** A JSON text or a record's bytes do not fit the schema. */
+    /** A JSON text or a record's bytes do not match the schema. */
     public static final class InvalidData extends SchemaException {
         private static final long serialVersionUID = 1L;
 
         private final String field;
 
         /**
-         * A problem of one field.
+         * A problem with one field.
          *
          * @param field such as {@code items[2].price}; empty for the whole record
          */

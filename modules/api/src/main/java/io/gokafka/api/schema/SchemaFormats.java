@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
-/** The installed schema formats, by name. No plugin is opened before the first call of a method. Safe for use by several threads. */
+/** The installed schema formats, by name. Plugins are not loaded until the first method call. Thread-safe. */
 public final class SchemaFormats {
     private final Supplier<List<SchemaFormat>> installed;
 
@@ -14,15 +14,17 @@ public final class SchemaFormats {
     }
 
     /**
-     * The formats of a supplier.
+     * Gets the formats from a supplier.
      *
-     * @param installed called at each look-up, so it keeps what it has loaded. It throws {@link ConfigException} for a broken plugin.
+     * @param installed called on every lookup, so it should cache what it loads. It throws {@link ConfigException} for a broken plugin
      */
     public static SchemaFormats of(Supplier<List<SchemaFormat>> installed) {
         return new SchemaFormats(installed);
     }
 
-    /** The formats on the class path or module path of an application. Brokers and commands take the formats from their plugin folders. */
+    /**
+     * The formats on the class path or module path of an application. Brokers and commands load them from their plugin directories instead.
+     */
     public static SchemaFormats onClassPath() {
         return of(() -> ServiceLoader.load(SchemaFormat.class, SchemaFormat.class.getClassLoader()).stream()
                 .map(ServiceLoader.Provider::get)
@@ -39,9 +41,9 @@ public final class SchemaFormats {
     }
 
     /**
-     * The format of a name, such as {@link SchemaFormat#AVRO}. Capitals matter.
+     * Looks up a format by its case-sensitive name, such as {@link SchemaFormat#AVRO}.
      *
-     * @throws SchemaException.UnknownFormat when no plugin or several plugins have the name, or a plugin is broken
+     * @throws SchemaException.UnknownFormat if no plugin or more than one has the name, or a plugin is broken
      */
     public SchemaFormat get(String name) {
         List<SchemaFormat> found =

@@ -4,17 +4,17 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a record names its schema by: an id, or a GUID.
+ * The ID or GUID by which a record identifies its schema.
  *
- * @param id from 1; 0 when there is a GUID
+ * @param id 1 or more; 0 if there is a GUID
  */
 public record SchemaKey(int id, Optional<UUID> guid) {
-    /** The key of an id. */
+    /** Creates a key from an ID. */
     public static SchemaKey of(int id) {
         return new SchemaKey(id, Optional.empty());
     }
 
-    /** The key of a GUID. */
+    /** Creates a key from a GUID. */
     public static SchemaKey of(UUID guid) {
         return new SchemaKey(0, Optional.of(guid));
     }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
- * Confluent's framing of a key or a value: a zero byte, the schema's id in four bytes (big-endian), and the payload. Protobuf's message
+ * Confluent's framing of a key or a value: a zero byte, the schema's ID in four bytes (big-endian), and the payload. Protobuf's message
  * indexes are part of the payload, so {@link ParsedSchema} reads and writes them. This class needs no plugin.
  */
 public final class WireFormat {
@@ -16,12 +16,12 @@ public final class WireFormat {
 
     private WireFormat() {}
 
-    /** The id of a framed key or value. Empty when the bytes are too short, do not begin with zero, or have a negative id. */
+    /** The ID of a framed key or value. Empty when the bytes are too short, do not begin with zero, or have a negative ID. */
     public static OptionalInt schemaId(byte[] framed) {
         return schemaId(ByteBuffer.wrap(framed));
     }
 
-    /** As {@link #schemaId(byte[])}, for the remaining bytes of a buffer. The buffer's position stays. */
+    /** Like {@link #schemaId(byte[])}, for a buffer's remaining bytes. Its position does not change. */
     public static OptionalInt schemaId(ByteBuffer framed) {
         int start = framed.position();
         if (framed.remaining() < HEADER_LENGTH || framed.get(start) != MAGIC) {
@@ -35,7 +35,7 @@ public final class WireFormat {
     }
 
     /**
-     * A copy of the bytes after the id.
+     * A copy of the bytes after the ID.
      *
      * @throws SchemaException.InvalidData when the bytes have no {@link #schemaId}
      */
@@ -47,9 +47,9 @@ public final class WireFormat {
     }
 
     /**
-     * The key or value for a payload.
+     * Frames a payload as a key or value.
      *
-     * @throws IllegalArgumentException when the id is negative
+     * @throws IllegalArgumentException when the ID is negative
      */
     public static byte[] frame(int schemaId, byte[] payload) {
         if (schemaId < 0) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Selects rules. An empty part selects all; any other must equal that part of the {@link Acl}.
+ * Selects ACLs. An empty component matches anything, and any other must equal that component of the {@link Acl}.
  *
  * @param patterns how the name is compared
  */
@@ -30,13 +30,13 @@ public record AclFilter(
 
     /** Which patterns are selected. */
     public enum Patterns {
-        /** Literal and prefixed ones with this very name. */
+        /** Literal and prefixed patterns with exactly this name. */
         ANY,
-        /** Literal ones with this very name. */
+        /** Literal patterns with exactly this name. */
         LITERAL,
-        /** Prefixed ones with this very name. */
+        /** Prefixed patterns with exactly this name. */
         PREFIXED,
-        /** All that cover a resource of this name. */
+        /** All patterns that cover a resource with this name. */
         MATCH
     }
 
@@ -53,9 +53,9 @@ public record AclFilter(
     }
 
     /**
-     * The one rule that this selects.
+     * The single rule that this filter selects.
      *
-     * @throws RequestException {@code INVALID_REQUEST} when a part is left open
+     * @throws RequestException {@code INVALID_REQUEST} if a component is unspecified
      */
     public Acl toAcl() {
         Supplier<RequestException> open = () -> new RequestException(

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Bounds the connections from one IP address.
+ * Limits the number of connections from one IP address.
  *
- * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
+ * <p><b>Threading.</b> Thread-safe, and never blocks.
  */
 public interface AddressLimit {
     /** No limit. */
@@ -16,16 +16,16 @@ public interface AddressLimit {
     /**
      * Counts a new connection.
      *
-     * @return what to run once when it has ended; empty when it is one too many and must be closed
+     * @return an action to run once when the connection ends; empty if it exceeds the limit and must be closed
      */
     Optional<Runnable> admit(InetAddress address);
 
-    /** The same for a client of Kafka's protocol, whose limits can change while the broker runs. */
+    /** Like {@link #admit}, for a Kafka client, whose limits can change at runtime. */
     default Optional<Runnable> admitKafkaClient(InetAddress address) {
         return admit(address);
     }
 
-    /** The most connections of Kafka's clients, 1 or more, if that was set for the running broker. */
+    /** The maximum number of Kafka client connections, 1 or more, if it was set at runtime. */
     default OptionalInt maxKafkaConnections() {
         return OptionalInt.empty();
     }

@@ -24,25 +24,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection's place at a {@link PortGuard}. The server tells it how far the connection has come, and the guard closes the connection
- * when the connection breaks a limit.
+ * One connection's slot in a {@link PortGuard}. The server reports the connection's progress to it, and the guard closes the connection if
+ * it exceeds a limit.
  *
- * <p><b>Lifecycle.</b> The server calls {@link #closed} when the connection has ended, whoever ended it.
+ * <p><b>Lifecycle.</b> The server calls {@link #closed} when the connection ends, whoever ended it.
  *
- * <p><b>Threading.</b> Safe for use by several threads. Only {@link #computeHandshake} waits.
+ * <p><b>Threading.</b> Thread-safe. Only {@link #computeHandshake} blocks.
  */
 @Internal
 public final class Admission {
-    /** A handshake with a chain of certificates and a login with a usual token fit into this. */
+    /** Enough for a handshake with a certificate chain and a login with a typical token. */
     static final int USUAL_BYTES = 24 << 10;
 
-    /** A handshake needs up to six tasks. A peer that splits its messages finely must not get more CPU time by that. */
+    /** A handshake needs up to six tasks. A peer must not get more CPU time by fragmenting its messages. */
     static final int MAX_HANDSHAKE_TASKS = 32;
 
-    /** A handshake may arrive in so many pieces. The bytes and the time before a login are bounded, too. */
+    /** The maximum number of pieces in which a handshake may arrive. The bytes and time before a login are limited too. */
     static final int MAX_HANDSHAKE_READS = 4096;
 
-    /** How far a connection has come. It only moves forward. */
+    /** A connection's progress, which only moves forward. */
     enum Stage {
         SILENT,
         TALKING,
@@ -81,7 +81,7 @@ public final class Admission {
         this.uncount = uncount;
     }
 
-    /** One machine has a whole /64 of IPv6 addresses. */
+    /** A single machine may have a whole /64 of IPv6 addresses. */
     private static String networkOf(InetAddress address) {
         return address instanceof Inet6Address
                 ? HexFormat.of().formatHex(address.getAddress(), 0, 8)
@@ -94,9 +94,10 @@ public final class Admission {
     }
 
     /**
-     * Counts bytes that came from the socket. Users who have no right at all may send only 16 MiB on all their open connections.
+     * Counts bytes read from the socket. Users with no permissions may send only 16 MiB across all their open connections.
      *
-     * @return false when the guard has closed the connection, as for more than {@link PortLimits#BYTES_BEFORE_LOGIN}; drop the bytes then
+     * @return false if the guard has closed the connection, for example after more than {@link PortLimits#BYTES_BEFORE_LOGIN}; the caller
+     *     must then drop the bytes
      */
     public boolean received(long count) {
         if (isStranger() && count > 0) {
@@ -138,14 +139,14 @@ public final class Admission {
     }
 
     /**
-     * The executor for the delegated tasks of the connection's {@code SSLEngine}. It never throws: when too many tasks wait, the guard
-     * closes the connection. The tasks of a closed connection are left out.
+     * The executor for the delegated tasks of the connection's {@code SSLEngine}. It never throws: if too many tasks are queued, the guard
+     * closes the connection. The tasks of a closed connection are skipped.
      */
     public Executor handshakes() {
         return task -> queue(task, MAX_HANDSHAKE_TASKS);
     }
 
-    /** As {@link #handshakes}, for a server that computes a handshake while it reads. Each piece that arrives is a task of its own. */
+    /** Like {@link #handshakes}, for a server that performs the handshake as it reads. Each piece that arrives is a separate task. */
     public void readHandshake(Runnable read) {
         queue(read, MAX_HANDSHAKE_READS);
     }
@@ -167,10 +168,10 @@ public final class Admission {
     }
 
     /**
-     * The same for a blocking server: runs a step of the handshake and waits for its result. The step also runs when the connection has
-     * been closed, and should return at once then.
+     * Runs a handshake step for a blocking server, and waits for its result. The step runs even if the connection has been closed, and
+     * should then return immediately.
      *
-     * @throws RequestException as {@link CpuThreads#call}
+     * @throws RequestException as for {@link CpuThreads#call}
      */
     public <T> T computeHandshake(Supplier<T> step) {
         return guard.limits().handshakes().call(nextSource(MAX_HANDSHAKE_TASKS), () -> {
@@ -179,7 +180,7 @@ public final class Admission {
         });
     }
 
-    /** A handshake that has begun does not queue again behind the first messages of a flood, at whichever port. */
+    /** A handshake in progress does not queue again behind the first messages of a flood on any port. */
     private List<?> nextSource(int maxTasks) {
         int tasks = handshakeTasks.incrementAndGet();
         if (tasks > maxTasks) {
@@ -188,17 +189,17 @@ public final class Admission {
         return List.of(tasks == 1, guard.limits().name(), network);
     }
 
-    /** Notes that the TLS handshake is complete. A flood of unfinished handshakes then does not evict this connection. */
+    /** Records that the TLS handshake is complete, so that a flood of unfinished handshakes does not evict this connection. */
     public void handshakeDone() {
         advanceTo(Stage.HANDSHAKE_DONE);
     }
 
     /**
-     * Notes a login, which ends the deadline and the limit of bytes. Pass {@link Session#ANONYMOUS} when the connection turns out to need no
+     * Records a login, which lifts the deadline and the byte limit. Pass {@link Session#ANONYMOUS} if the connection turns out to need no
      * login. A later call moves the connection to another user.
      *
-     * @throws RequestException {@code OVERLOADED} when the port has no place for this user, with a message for the client; the connection
-     *     stays unauthenticated. {@code UNAVAILABLE} when the connection is closed
+     * @throws RequestException {@code OVERLOADED} with a message for the client if the port has no slot for this user, in which case the
+     *     connection stays unauthenticated; {@code UNAVAILABLE} if the connection is closed
      */
     public void loggedIn(Session session) {
         guard.loggedIn(this, session);
@@ -218,32 +219,32 @@ public final class Admission {
     }
 
     /**
-     * Takes a turn for a request of a user {@linkplain #isWithoutRights without rights}. Such a user gets 100 small requests a second, and 1
-     * MB of large requests, on all its connections to this port together.
+     * Rate-limits a request from a user {@linkplain #isWithoutRights with no permissions}. Across all connections to this port, such a user
+     * gets 100 small requests and 1 MB of large requests per second.
      *
      * @param bytes the size of the request
-     * @return how long the request has to wait; at most 10 s
-     * @throws RequestException {@code OVERLOADED} when the wait would be longer; the guard has closed the connection then
+     * @return how long the request must wait; at most 10 s
+     * @throws RequestException {@code OVERLOADED} if the wait would be longer, in which case the guard has closed the connection
      */
     public Duration reserve(long bytes) {
         return guard.reserve(this, user(), bytes);
     }
 
     /**
-     * Measures the work for a request of a user without rights. The user's next requests wait fifty times as long as that work takes.
+     * Starts timing a request from a user with no permissions. That user's next requests wait fifty times as long as it takes.
      *
-     * @return what to run once when the request is answered
+     * @return an action to run once when the request completes
      */
     public Runnable beginWork(long bytes) {
         return guard.beginWork(user(), bytes);
     }
 
-    /** Closes the connection, and logs why at a bounded rate. Does nothing when the connection is closed. */
+    /** Closes the connection and logs the reason, with rate limiting. Does nothing if it is already closed. */
     public void expel(String why) {
         guard.expel(this, why);
     }
 
-    /** Gives the place back. Further calls do nothing. */
+    /** Releases the slot. Further calls do nothing. */
     public void closed() {
         guard.remove(this);
         if (isCounted.getAndSet(false)) {

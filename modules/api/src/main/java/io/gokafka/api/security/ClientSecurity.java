@@ -12,22 +12,22 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * How a client connects to a secured cluster: by TLS, and with a password, a token, or the certificate of its context.
+ * How a client connects to a secured cluster: over TLS, authenticating with a password, a token or the context's certificate.
  *
- * @param tls whom the client trusts, and its own certificate if it has one.
- *     A broker's certificate must name the host that is connected to
- * @param authorization gives the value of the {@code Authorization} header; called for each call, by any thread, and must not block
+ * @param tls the authorities that the client trusts, and its own certificate if it has one. A broker's certificate must match the host name
+ *     being connected to
+ * @param authorization supplies the {@code Authorization} header; it is called for every request, on any thread, and must not block
  */
 public record ClientSecurity(SSLContext tls, Optional<Supplier<String>> authorization) {
-    /** TLS with this context, and no login besides its certificate. */
+    /** Uses TLS with this context, and no credentials other than its certificate. */
     public static ClientSecurity of(SSLContext tls) {
         return new ClientSecurity(tls, Optional.empty());
     }
 
     /**
-     * TLS that trusts the authorities in a PEM file.
+     * Uses TLS, trusting the certificate authorities in a PEM file.
      *
-     * @throws ConfigException when the file cannot be used
+     * @throws ConfigException if the file cannot be used
      */
     public static ClientSecurity trusting(Path authorities) {
         return of(TlsContexts.of(
@@ -35,13 +35,13 @@ public record ClientSecurity(SSLContext tls, Optional<Supplier<String>> authoriz
                 TlsContexts.trust(KeyFile.read(authorities, "").certificates())));
     }
 
-    /** With a login by password. */
+    /** A copy that authenticates with a password. */
     public ClientSecurity withPassword(String user, String password) {
         String header = "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
         return new ClientSecurity(tls, Optional.of(() -> header));
     }
 
-    /** With a login by token. The supplier gives a new one before the old one expires. */
+    /** A copy that authenticates with a token. The supplier must return a new token before the old one expires. */
     public ClientSecurity withToken(Supplier<String> token) {
         return new ClientSecurity(tls, Optional.of(() -> "Bearer " + token.get()));
     }

@@ -17,20 +17,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few platform threads for CPU work whose amount a client chooses: handshakes, hashing, patterns, searches, large requests. A virtual
- * thread would hold its carrier during such work, and Raft's threads would wait for the carrier. A task must not wait for a peer, for
+ * A few platform threads for CPU work whose amount a client controls, such as handshakes, hashing, pattern matching, searches and large
+ * requests. A virtual thread would occupy its carrier during such work, and so delay Raft's threads. A task must not wait for a peer, for
  * consensus or for another task.
  *
- * <p><b>Fairness.</b> Each task names its <i>source</i>: a list of keys from the general to the specific, such as {@code List.of(user)} or
- * {@code List.of(port, address)}. Sources take turns of 10 ms, level by level, and a running task is never stopped. So a flood delays only
- * its own source. When the queue is full, the source with the most waiting tasks loses its newest task.
+ * <p><b>Fairness.</b> Each task names its <i>source</i>, a list of keys from general to specific such as {@code List.of(user)} or {@code
+ * List.of(port, address)}. Sources take 10 ms turns at each level, so a flood delays only its own source, although a running task is never
+ * preempted. When the queue is full, the source with the most queued tasks loses its newest one.
  *
- * <p><b>Share of the machine.</b> Under lasting load, all instances together keep about half of the processors busy: a thread rests after a
- * task when more threads than that are at work.
+ * <p><b>Share of the machine.</b> Under sustained load, all instances together use about half of the processors: a thread pauses after a
+ * task if more threads than that are working.
  *
- * <p><b>Lifecycle.</b> The threads are daemons. They start on demand and end after a minute without work.
+ * <p><b>Lifecycle.</b> The threads are daemons that start on demand and exit after a minute without work.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 @Internal
 public final class CpuThreads {
@@ -40,16 +40,16 @@ public final class CpuThreads {
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** A new thread works for this long without a rest, so that a broker's start and a wave of reconnects are not slowed. */
+    /** A new thread works this long without pausing, so that broker startup and waves of reconnects are not slowed down. */
     private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** The threads of all instances that work or rest. */
+    /** The number of threads, across all instances, that are working or pausing. */
     private static final AtomicInteger BUSY = new AtomicInteger();
 
     /** The instance that the current thread belongs to. */
     private static final ScopedValue<CpuThreads> OWNER = ScopedValue.newInstance();
 
-    /** For the costly parts of requests. The source is {@code List.of(user)}. Handshakes and passwords have {@code CryptoThreads}. */
+    /** For the expensive parts of requests. The source is {@code List.of(user)}. Handshakes and passwords use {@code CryptoThreads}. */
     public static final CpuThreads REQUESTS = new CpuThreads("costly requests");
 
     private record Task(Runnable work, Runnable onDrop) {}
@@ -64,15 +64,15 @@ public final class CpuThreads {
     private int idleThreads;
 
     /**
-     * Makes one thread for every two processors, 1 to 4 in all, and a queue of 4,096 tasks.
+     * Creates one thread per two processors, between 1 and 4, with a queue of 4,096 tasks.
      *
-     * @param kind what the tasks are, in the plural, for messages and the names of threads
+     * @param kind a plural noun for the tasks, used in messages and thread names
      */
     public CpuThreads(String kind) {
         this(kind, Math.min(SHARE, MAX_THREADS), MAX_WAITING);
     }
 
-    /** The same with other numbers, each 1 or more. */
+    /** Creates a pool with the given numbers of threads and queued tasks, each 1 or more. */
     public CpuThreads(String kind, int threads, int maxWaiting) {
         this.kind = kind;
         this.mostThreads = threads;
@@ -80,10 +80,10 @@ public final class CpuThreads {
     }
 
     /**
-     * Runs a task later.
+     * Queues a task.
      *
-     * @param onDrop runs instead of the task when the task must leave the full queue for another source; must not block
-     * @throws RejectedExecutionException when the queue is full and this source has the most tasks in it
+     * @param onDrop runs instead of the task if another source displaces it from the full queue; must not block
+     * @throws RejectedExecutionException if the queue is full and this source has the most tasks in it
      */
     public void execute(List<?> source, Runnable work, Runnable onDrop) {
         Task task = new Task(work, onDrop);
@@ -98,7 +98,7 @@ public final class CpuThreads {
             if (waiting.size() > idleThreads && threads < mostThreads) {
                 Thread.ofPlatform()
                         .daemon()
-                        .inheritInheritableThreadLocals(false) // all brokers of a JVM share the thread
+                        .inheritInheritableThreadLocals(false) // all brokers in a JVM share the thread
                         .name(kind.replace(' ', '-') + "-" + threads)
                         .start(() -> ScopedValue.where(OWNER, this).run(this::work));
                 threads++;
@@ -116,10 +116,11 @@ public final class CpuThreads {
     }
 
     /**
-     * Runs a task and waits for its result. What the task throws is thrown here. A call from one of these threads runs the task at once.
+     * Runs a task and waits for its result, rethrowing anything that it throws. If called from one of these threads, it runs the task
+     * directly.
      *
-     * @throws RequestException {@code OVERLOADED} when too many tasks wait; {@code UNAVAILABLE} when the caller is interrupted, whose
-     *     interrupt flag stays set
+     * @throws RequestException {@code OVERLOADED} if too many tasks are queued, or {@code UNAVAILABLE} if the caller is interrupted, in
+     *     which case its interrupt flag stays set
      */
     public <T> T call(List<?> source, Supplier<T> work) {
         if (OWNER.isBound() && OWNER.get().equals(this)) {
@@ -155,7 +156,7 @@ public final class CpuThreads {
         }
     }
 
-    /** Returns the time that the task took, or -1 when the thread is to end. */
+    /** Returns the time that the task took, or -1 if the thread should exit. */
     private long runNext(boolean mayRest) {
         FairQueue.@Nullable Entry<Task> next = awaitTask();
         if (next == null) {
@@ -183,7 +184,7 @@ public final class CpuThreads {
         return nanos;
     }
 
-    /** The rest after a task that makes {@code busy} threads use {@code share} processors. */
+    /** The pause after a task that limits {@code busy} threads to {@code share} processors. */
     static long restNanos(long workedNanos, int busy, int share) {
         return Math.clamp(workedNanos * (busy - share) / share, 0, MAX_REST_NANOS);
     }

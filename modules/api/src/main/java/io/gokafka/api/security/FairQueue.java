@@ -12,10 +12,10 @@ import java.util.Objects;
  * A queue in which sources take turns. A source is a path, such as a port and then an address: the ports take turns, and within the turn of
  * a port its addresses do. The items of one source keep their order.
  *
- * <p>Not safe for use by several threads.
+ * <p>Not thread-safe.
  */
 final class FairQueue<T> {
-    /** A turn is a time, not a number of items, so a source with costly items gets no more than the others. */
+    /** A turn is measured in time rather than items, so a source with expensive items gets no more than the others. */
     static final long TURN_NANOS = 10_000_000;
 
     /** Ends each path, so that a node has either items or children. */
@@ -76,7 +76,7 @@ final class FairQueue<T> {
         return entry;
     }
 
-    /** Notes the time that an item of a source has taken. A source whose turn is used up goes behind the others. */
+    /** Charges a source for the time that one of its items took. A source that has used up its turn moves to the back. */
     void charge(List<?> source, long nanos) {
         Node node = root;
         for (int depth = 0; depth <= source.size(); depth++) {

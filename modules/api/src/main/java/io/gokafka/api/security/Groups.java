@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 
-/** Members in groups, each group in the order of arrival. Not safe for use by several threads. */
+/** Members grouped by key, each group in arrival order. Not thread-safe. */
 final class Groups<K, M> {
     private final Map<K, SequencedSet<M>> groups = new HashMap<>();
     private int size;
@@ -31,7 +31,7 @@ final class Groups<K, M> {
         }
     }
 
-    /** The members of all groups. */
+    /** The total number of members. */
     int size() {
         return size;
     }
@@ -41,12 +41,12 @@ final class Groups<K, M> {
         return group == null ? 0 : group.size();
     }
 
-    /** The group with the most members. Of equal groups, the one whose first member is first in the order. There must be a group. */
+    /** The group with the most members, with ties broken by the order of their first members. At least one group must exist. */
     SequencedSet<M> largest(Comparator<M> order) {
         return largest(groups.values(), order);
     }
 
-    /** The same among the groups of some keys. One of the keys must have a group. */
+    /** Like {@link #largest}, among the groups with these keys, at least one of which must exist. */
     SequencedSet<M> largestOf(List<K> keys, Comparator<M> order) {
         return largest(keys.stream().map(groups::get).filter(Objects::nonNull).toList(), order);
     }

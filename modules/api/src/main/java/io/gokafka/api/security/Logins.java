@@ -6,26 +6,28 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
 /**
- * Checks who clients are. {@code remote} is always the client's address, as {@code host:port}.
+ * Authenticates clients. {@code remote} is always the client's address, as {@code host:port}.
  *
- * <p><b>Threading.</b> Safe for use by several threads. A login blocks for up to ten seconds after repeated failures.
+ * <p><b>Threading.</b> Thread-safe. After repeated failures, a login blocks for up to ten seconds.
  *
- * <p><b>Failure.</b> A {@link RequestException} whose message may be told to the client; the broker logs the full reason. Its code is
- * {@code UNAUTHENTICATED} for wrong credentials, and a retriable one when the broker cannot tell now.
+ * <p><b>Failure.</b> Methods throw a {@link RequestException} whose message is safe to send to the client, and the broker logs the full
+ * reason. Its code is {@code UNAUTHENTICATED} for wrong credentials, or a retriable code if the broker cannot check them right now.
  */
 public interface Logins {
-    /** The SASL mechanisms that are on. Those that send a secret as it is are offered only if TLS or the network protects the connection. */
+    /**
+     * The enabled SASL mechanisms. Those that send a secret in the clear are offered only if TLS or the network protects the connection.
+     */
     List<String> mechanisms(boolean encrypted);
 
-    /** Begins a login by one of the {@link #mechanisms}. */
+    /** Starts a login with one of the {@link #mechanisms}. */
     SaslExchange sasl(String mechanism, String remote);
 
-    /** Logs in by the value of an {@code Authorization} header that came over TLS: {@code Basic} or {@code Bearer}. */
+    /** Authenticates a {@code Basic} or {@code Bearer} {@code Authorization} header that was received over TLS. */
     Session byHeader(String authorization, String remote) throws InterruptedException;
 
-    /** Logs in by the client's certificate; empty when it has shown none. */
+    /** Authenticates the client's certificate; empty if it presented none. */
     Optional<Session> byCertificate(SSLSession tls, String remote);
 
-    /** Logs, at a bounded rate, that the transport itself has refused a client, as after a failed handshake. Never blocks. */
+    /** Logs, with rate limiting, that the transport itself rejected a client, for example after a failed handshake. Never blocks. */
     void refused(String remote, String why);
 }

@@ -8,7 +8,7 @@ public enum Operation {
     ALL,
     /** To consume from a topic, or to be a member of a group. */
     READ,
-    /** To produce to a topic, or to use a transactional id. */
+    /** To produce to a topic, or to use a transactional ID. */
     WRITE,
     /** To create a topic. */
     CREATE,
@@ -24,10 +24,10 @@ public enum Operation {
     DESCRIBE_CONFIGS,
     /** To change settings and quotas. */
     ALTER_CONFIGS,
-    /** To get a producer id. {@link #WRITE} on any topic allows that, too. */
+    /** To get a producer ID. {@link #WRITE} on any topic also allows this. */
     IDEMPOTENT_WRITE;
 
-    /** Whether a rule that allows this operation also allows another. A rule that denies implies nothing. */
+    /** Whether a rule that allows this operation also allows another. Deny rules imply nothing. */
     public boolean implies(Operation other) {
         return switch (this) {
             case ALL -> true;
@@ -37,7 +37,7 @@ public enum Operation {
         };
     }
 
-    /** As people write it: {@code describe-configs}. */
+    /** The name as users write it, such as {@code describe-configs}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

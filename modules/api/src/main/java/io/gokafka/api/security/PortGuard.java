@@ -45,7 +45,7 @@ import java.util.function.LongSupplier;
  * admission.closed();             // always
  * }
  *
- * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
+ * <p><b>Threading.</b> Thread-safe, and never blocks.
  */
 @Internal
 public final class PortGuard {
@@ -74,11 +74,11 @@ public final class PortGuard {
     private long accepted;
 
     /**
-     * Makes a guard without connections.
+     * Creates a guard.
      *
      * @param security logs why connections are closed
-     * @param byAddress {@link Security#connections}, or {@link AddressLimit#NONE} for a port that probes or brokers alone need
-     * @param nanos as {@link System#nanoTime}
+     * @param byAddress {@link Security#connections}, or {@link AddressLimit#NONE} for a port that only probes or brokers use
+     * @param nanos a clock like {@link System#nanoTime}
      */
     public PortGuard(PortLimits limits, Security security, AddressLimit byAddress, LongSupplier nanos) {
         this.limits = limits;
@@ -91,8 +91,8 @@ public final class PortGuard {
     /**
      * Admits a connection that has yet to authenticate, possibly evicting another unauthenticated one.
      *
-     * @param close closes the connection. Any thread may run it, at most once, also before this method returns; it must not block
-     * @return empty when the address has too many connections; the caller closes the connection then
+     * @param close closes the connection. It runs at most once, on any thread and possibly before this method returns, and must not block
+     * @return empty if the address has too many connections, in which case the caller must close this one
      */
     public Optional<Admission> admitStranger(InetSocketAddress remote, Runnable close) {
         Optional<Runnable> counted = byAddress.admit(remote.getAddress());
@@ -118,7 +118,7 @@ public final class PortGuard {
      * Admits a connection that needs no login, as the user {@code ANONYMOUS}. The connection has no deadline.
      *
      * @param close as for {@link #admitStranger}
-     * @return empty when the port or the address has too many connections; the caller closes the connection then
+     * @return empty if the port or the address has too many connections, in which case the caller must close this one
      */
     public Optional<Admission> admitAnonymous(InetSocketAddress remote, Runnable close) {
         Optional<Runnable> counted = byAddress.admit(remote.getAddress());
@@ -164,17 +164,17 @@ public final class PortGuard {
         all.forEach(Admission::disconnect);
     }
 
-    /** How many connections have not logged in. */
+    /** The number of unauthenticated connections. */
     public synchronized int strangers() {
         return unauthenticated.count();
     }
 
-    /** Whether users have taken all their places. */
+    /** Whether all slots for users are taken. */
     public synchronized boolean isFull() {
         return users.size() >= maxConnections;
     }
 
-    /** Replaces {@link PortLimits#connections}; 1 or more. Open connections stay. */
+    /** Replaces {@link PortLimits#connections} with a value of 1 or more. Open connections are not closed. */
     public synchronized void limitConnections(int max) {
         maxConnections = max;
     }
@@ -206,7 +206,7 @@ public final class PortGuard {
     private Eviction makeRoomFor(String user) {
         SequencedSet<Admission> largest = users.largest(UnauthenticatedConnections.byAge());
         String full = limits.name() + " has reached its limit of " + maxConnections + " connections";
-        // With a difference of one, two users would evict each other for ever.
+        // With a difference of one, two users would evict each other forever.
         if (largest.size() <= users.sizeOf(user) + 1) {
             throw new RequestException(ErrorCode.OVERLOADED, full + "; close some or try again later");
         }
@@ -242,7 +242,7 @@ public final class PortGuard {
     void receivedWithoutRights(Admission connection, long bytes) {
         withoutRights
                 .received(connection, bytes)
-                .filter(Admission::isWithoutRights) // its user may have got rights since it sent those bytes
+                .filter(Admission::isWithoutRights) // its user may have gained permissions since it sent those bytes
                 .ifPresent(most -> expel(
                         most,
                         "users with no permissions sent more than " + UsersWithoutRights.MAX_BYTES + " bytes to "
@@ -298,7 +298,7 @@ public final class PortGuard {
         return new Eviction(connection, why);
     }
 
-    /** Runs without the lock, as it calls the code of the port's owner. */
+    /** Runs without the lock, because it calls back into the port's owner. */
     private void close(List<Eviction> evictions) {
         for (Eviction each : evictions) {
             security.refused(each.connection().remote(), each.why());

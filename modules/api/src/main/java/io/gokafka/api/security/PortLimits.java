@@ -7,38 +7,40 @@ import io.gokafka.api.tls.CryptoThreads;
 import java.time.Duration;
 
 /**
- * The numbers of one {@link PortGuard}.
+ * The limits of one {@link PortGuard}.
  *
- * @param name the setting of the port's address, such as {@code http-addr}; for messages
- * @param connections how many connections of users may be open; 1 or more. Excludes brokers and unauthenticated connections
- * @param strangers how many connections may be open before authenticating; 1 or more
- * @param loginTime from the accept to the end of the login
- * @param handshakes the threads that compute the port's TLS handshakes
+ * @param name the port's address setting, such as {@code http-addr}, for use in messages
+ * @param connections the maximum number of user connections, 1 or more, excluding brokers and unauthenticated connections
+ * @param strangers the maximum number of unauthenticated connections, 1 or more
+ * @param loginTime the time allowed from accepting a connection to completing its login
+ * @param handshakes the threads that run the port's TLS handshakes
  */
 @Internal
 public record PortLimits(String name, int connections, int strangers, Duration loginTime, CryptoThreads handshakes) {
-    /** The largest token that every port takes, in bytes. */
+    /** The largest token that every port accepts, in bytes. */
     public static final int TOKEN_BYTES = 64 << 10;
 
-    /** How many bytes a connection may send before its login. A handshake and the largest token fit twice. */
+    /** How many bytes a connection may send before its login. This is twice what a handshake and the largest token need. */
     public static final int BYTES_BEFORE_LOGIN = 192 << 10;
 
-    /** The largest request of a user who has no right at all, in bytes. */
+    /** The maximum request size for a user with no permissions, in bytes. */
     public static final int REQUEST_BYTES_WITHOUT_RIGHTS = 4 << 20;
 
-    /** How many parts (topics, partitions, groups and the like) one request of a user who has no right at all may have. */
+    /** The maximum number of parts (topics, partitions, groups and so on) in one request from a user with no permissions. */
     public static final int PARTS_WITHOUT_RIGHTS = 10_000;
 
-    /** The same for all other users. A part takes up to 2 KiB until it is answered, so this is 262,144 with a heap of 512 MiB. */
+    /**
+     * The same limit for all other users. Each part uses up to 2 KiB until the response is sent, so this is 262,144 with a 512 MiB heap.
+     */
     public static final int PARTS = HeapScale.HEAP.scale(1 << 18);
 
     /** A request with more parts than this is handled on {@link CpuThreads#REQUESTS}. */
     public static final int CHEAP_PARTS = 1024;
 
-    /** The time to log in on the ports of clients. It includes the handshake and the pauses after wrong passwords. */
+    /** The time allowed for a login on client ports, including the handshake and the delays after wrong passwords. */
     public static final Duration LOGIN_TIME = Duration.ofSeconds(20);
 
-    /** The usual limits of a port for clients: 512 unauthenticated connections, or what {@link #unauthenticated} allows. */
+    /** The usual limits of a client port: 512 unauthenticated connections, or what {@link #unauthenticated} allows. */
     public static PortLimits forClients(String name, int connections) {
         return new PortLimits(name, connections, unauthenticated(512), LOGIN_TIME, CryptoThreads.CLIENT_HANDSHAKES);
     }

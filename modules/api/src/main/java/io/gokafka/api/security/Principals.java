@@ -1,20 +1,20 @@
 package io.gokafka.api.security;
 
-/** The principals of ACLs, and the short form in which commands, files and the console write them. Pure. */
+/** Converts between ACL principals and the short form used in commands, files and the console. All methods are pure. */
 public final class Principals {
     private Principals() {}
 
-    /** Reads a short form. {@code Group:NAME} and {@code User:NAME} stay as they are, and any other text is a user's name. */
+    /** Parses a short form. {@code Group:NAME} and {@code User:NAME} are returned unchanged, and any other text is a user name. */
     public static String parse(String text) {
         return hasType(text) ? text : Acl.USER + text;
     }
 
-    /** The shortest text that {@link #parse} reads as this principal. So {@code User:Group:x} keeps its {@code User:}. */
+    /** The shortest text that {@link #parse} reads as this principal, so {@code User:Group:x} keeps its {@code User:}. */
     public static String shortForm(String principal) {
         return principal.startsWith(Acl.USER) && !hasType(nameOf(principal)) ? nameOf(principal) : principal;
     }
 
-    /** Whether a principal, or its short form, is a group of the identity provider. */
+    /** Whether a principal, or its short form, is an identity provider group. */
     public static boolean isGroup(String principal) {
         return principal.startsWith(Acl.GROUP);
     }

@@ -5,27 +5,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whom a quota is for: a user, a client id, a client id of a user, or an IP address. All connections that fit share it.
+ * The subject of a quota: a user, a client ID, a user's client ID, or an IP address. All matching connections share the quota.
  *
- * @param user a user's name, or {@link #DEFAULT}; absent when the user does not matter
- * @param clientId a client id, or {@link #DEFAULT}; absent when the client id does not matter
- * @param ip an IP address, or {@link #DEFAULT}; present only when the other two are absent
+ * @param user a user's name, or {@link #DEFAULT}; empty to match regardless of user
+ * @param clientId a client ID, or {@link #DEFAULT}; empty to match regardless of client ID
+ * @param ip an IP address, or {@link #DEFAULT}; present only if the other two are empty
  */
 public record QuotaEntity(Optional<String> user, Optional<String> clientId, Optional<String> ip) {
-    /** In place of a name: each user, client id or address that has no quota of its own gets this one for itself. */
+    /** Used instead of a name to give a separate quota of this size to each user, client ID or address that has none of its own. */
     public static final String DEFAULT = "";
 
-    /** Of a user, a client id, or both. */
+    /** Creates the entity for a user, a client ID or both. */
     public QuotaEntity(Optional<String> user, Optional<String> clientId) {
         this(user, clientId, Optional.empty());
     }
 
-    /** Of an IP address, or of each address for {@link #DEFAULT}. */
+    /** Creates the entity for an IP address, or for each address with {@link #DEFAULT}. */
     public static QuotaEntity ofIp(String ip) {
         return new QuotaEntity(Optional.empty(), Optional.empty(), Optional.of(ip));
     }
 
-    /** For people: {@code user 'billing', each client id}. */
+    /** A human-readable form, such as {@code user 'billing', each client id}. */
     @Override
     public String toString() {
         return Stream.of(

@@ -4,29 +4,29 @@ import io.gokafka.api.request.RequestContext;
 import java.util.OptionalDouble;
 
 /**
- * Counts what clients use. The transport holds a client back for the time that it is told.
+ * Tracks client usage against quotas. The transport throttles a client for the time returned.
  *
- * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
+ * <p><b>Threading.</b> Thread-safe, and never blocks.
  */
 public interface Quotas {
     /** No limits. */
     Quotas NONE = (_, _, _) -> 0;
 
     /**
-     * Counts a use.
+     * Records usage.
      *
-     * @param amount bytes, or requests; 0 only asks, and a negative amount gives back what was {@linkplain #reserve reserved}
-     * @return milliseconds until the client is within its quota again; 0 when it is
+     * @param amount bytes or requests; 0 only queries, and a negative amount refunds what was {@linkplain #reserve reserved}
+     * @return the milliseconds until the client is back within its quota; 0 if it already is
      */
     int use(RequestContext client, QuotaType type, long amount);
 
     /**
-     * Counts a use, unless the client is too far over its quota already. The broker does both in one step, so that many connections cannot
-     * all pass on the same allowance.
+     * Records usage unless the client is already too far over its quota. The check and the update are atomic, so that many connections
+     * cannot all spend the same allowance.
      *
      * @param amount bytes, requests or connections
-     * @param maxWaitMillis the use is not counted when the result is more than this
-     * @return milliseconds until the uses before this one are paid for; 0 when the client is within its quota
+     * @param maxWaitMillis the usage is not recorded if the result exceeds this
+     * @return the milliseconds until the earlier usage is paid off; 0 if the client is within its quota
      */
     default int reserve(RequestContext client, QuotaType type, long amount, int maxWaitMillis) {
         int millis = use(client, type, 0);
@@ -37,15 +37,15 @@ public interface Quotas {
     }
 
     /**
-     * Counts a connection of a user. {@link PortGuard} calls this method at each login. By default nothing is counted.
+     * Counts a user's connection. {@link PortGuard} calls this on each login. The default counts nothing.
      *
-     * @return what to run once when the connection has ended, or has gone to another user
+     * @return an action to run once when the connection ends or switches to another user
      */
     default Runnable connected(Session session) {
         return () -> {};
     }
 
-    /** The client's quota in bytes, or requests, a second; empty when it has none, and by default. */
+    /** The client's quota in bytes or requests per second; empty if it has none, which is the default. */
     default OptionalDouble rate(RequestContext client, QuotaType type) {
         return OptionalDouble.empty();
     }

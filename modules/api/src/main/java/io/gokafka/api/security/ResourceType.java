@@ -14,7 +14,7 @@ import static io.gokafka.api.security.Operation.WRITE;
 import java.util.List;
 import java.util.Locale;
 
-/** What a rule is about. The names are stored, so they never change. */
+/** The kind of resource that an ACL applies to. The names are stored, so they never change. */
 public enum ResourceType {
     /** A topic. */
     TOPIC,
@@ -22,7 +22,7 @@ public enum ResourceType {
     GROUP,
     /** The cluster, whose name is {@link #CLUSTER_NAME}. */
     CLUSTER,
-    /** The name of a transactional producer. */
+    /** A producer's transactional ID. */
     TRANSACTIONAL_ID,
     /** A subject of the schema registry. Apache Kafka has no such type, so its protocol does not show these rules. */
     SUBJECT;
@@ -30,7 +30,7 @@ public enum ResourceType {
     /** The name of the cluster in rules, as in Apache Kafka. */
     public static final String CLUSTER_NAME = "kafka-cluster";
 
-    /** The operations that mean something here, without {@link Operation#ALL}. */
+    /** The operations that apply to this type, excluding {@link Operation#ALL}. */
     public List<Operation> operations() {
         return switch (this) {
             case TOPIC -> List.of(READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS);
@@ -42,7 +42,7 @@ public enum ResourceType {
         };
     }
 
-    /** As people write it: {@code transactional-id}. */
+    /** The name as users write it, such as {@code transactional-id}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -1,39 +1,39 @@
 package io.gokafka.api.security;
 
 /**
- * One operation on one resource, as a request needs it.
+ * A permission that a request needs: one operation on one resource.
  *
- * @param operation what is done
+ * @param operation the operation
  * @param type the kind of resource
- * @param name the resource's name; not a pattern
+ * @param name the resource's name, not a pattern
  */
 public record Right(Operation operation, ResourceType type, String name) {
-    /** On a topic. */
+    /** A permission on a topic. */
     public static Right topic(Operation operation, String name) {
         return new Right(operation, ResourceType.TOPIC, name);
     }
 
-    /** On a consumer group. */
+    /** A permission on a consumer group. */
     public static Right group(Operation operation, String name) {
         return new Right(operation, ResourceType.GROUP, name);
     }
 
-    /** On a transactional id. */
+    /** A permission on a transactional ID. */
     public static Right transaction(Operation operation, String id) {
         return new Right(operation, ResourceType.TRANSACTIONAL_ID, id);
     }
 
-    /** On a subject of the schema registry. */
+    /** A permission on a schema registry subject. */
     public static Right subject(Operation operation, String name) {
         return new Right(operation, ResourceType.SUBJECT, name);
     }
 
-    /** On the cluster. */
+    /** A permission on the cluster. */
     public static Right cluster(Operation operation) {
         return new Right(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-    /** For people: {@code read on topic 'orders'}. */
+    /** A human-readable form, such as {@code read on topic 'orders'}. */
     @Override
     public String toString() {
         return operation.text() + " on "

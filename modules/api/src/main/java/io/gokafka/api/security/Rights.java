@@ -5,12 +5,13 @@ import io.gokafka.api.request.RequestContext;
 import java.util.Optional;
 
 /**
- * What a client may do. The broker checks each request by itself. A transport asks only about what it answers without the broker.
+ * Checks a client's permissions. The broker authorizes every request itself, so a transport needs this only for requests that it handles
+ * without the broker.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 public interface Rights {
-    /** Everybody may do everything. */
+    /** Allows everything to everyone. */
     Rights ALL = new Rights() {
         @Override
         public boolean has(RequestContext client, Right right) {
@@ -23,24 +24,24 @@ public interface Rights {
         }
     };
 
-    /** Whether a client has a right. Nothing is logged. */
+    /** Whether a client has a permission. Logs nothing. */
     boolean has(RequestContext client, Right right);
 
-    /** Whether a rule or a setting allows the user anything at all. It is asked for each request, so it must be quick. */
+    /** Whether any ACL or setting allows the user anything at all. This is called for every request, so it must be fast. */
     default boolean hasAny(Session session) {
         return true;
     }
 
-    /** Whether a rule denies a right to a client. A right that no rule names is not denied in this sense. Nothing is logged. */
+    /** Whether an ACL explicitly denies a permission to a client, as opposed to no ACL granting it. Logs nothing. */
     default boolean isDenied(RequestContext client, Right right) {
         return false;
     }
 
     /**
-     * Checks a right that a client tries to use, and logs that.
+     * Checks a permission that a client is trying to use, and logs the attempt.
      *
      * @param request the kind of request, for the audit log
-     * @return the refusal; empty when it has the right
+     * @return the failure; empty if the client has the permission
      */
     Optional<Failure> check(RequestContext client, Right right, String request);
 }

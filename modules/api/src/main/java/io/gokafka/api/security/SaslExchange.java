@@ -2,10 +2,10 @@ package io.gokafka.api.security;
 
 import java.util.Optional;
 
-/** The server's side of one SASL login. For one thread. */
+/** The server side of one SASL login. Not thread-safe. */
 public interface SaslExchange {
     /**
-     * Answers a message of the client. May block, and fails, as {@link Logins} says.
+     * Responds to a client message. It may block or fail as described in {@link Logins}.
      *
      * @return the message for the client; may be empty
      */

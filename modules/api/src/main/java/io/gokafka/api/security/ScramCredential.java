@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a broker keeps of a password. It is enough to check a login, and not enough to make one. The arrays must not be changed.
+ * What a broker stores instead of a password, which is enough to verify a login but not to perform one. Do not modify the arrays.
  *
  * @param mechanism the hash function
  * @param iterations 4,096 to 16,384, as in Apache Kafka
@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public record ScramCredential(
         ScramMechanism mechanism, int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
-    /** The iterations of {@link #allOf}, and the fewest that are allowed. */
+    /** The iteration count that {@link #allOf} uses, which is also the minimum. */
     public static final int ITERATIONS = 4096;
 
     /** A good length for a salt of random bytes. */
@@ -44,7 +44,7 @@ public record ScramCredential(
         }
     }
 
-    /** The credentials of a password for all mechanisms, each with a new salt. */
+    /** Derives a password's credentials for all mechanisms, each with a new salt. */
     public static List<ScramCredential> allOf(String password, SecureRandom random) {
         List<ScramCredential> all = new ArrayList<>();
         for (ScramMechanism mechanism : ScramMechanism.values()) {
@@ -54,12 +54,12 @@ public record ScramCredential(
         return List.copyOf(all);
     }
 
-    /** A salt as Kafka's Java client makes it, so that a salt does not tell which tool has made the user: 130 bits in base 36. */
+    /** A salt of 130 bits in base 36, like those of Kafka's Java client, so that it does not reveal which tool created the user. */
     private static byte[] textSalt(SecureRandom random) {
         return new BigInteger(130, random).toString(Character.MAX_RADIX).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The credential of a salted password, which is what Kafka's admin client sends. */
+    /** Derives a credential from a salted password, which is what Kafka's admin client sends. */
     public static ScramCredential ofSalted(ScramMechanism mechanism, int iterations, byte[] salt, byte[] salted) {
         return new ScramCredential(
                 mechanism,
@@ -69,7 +69,7 @@ public record ScramCredential(
                 mechanism.hmac(salted, "Server Key"));
     }
 
-    /** Reads what {@link #encoded} wrote; throws {@link IllegalArgumentException}, which does not quote the text. */
+    /** Parses the output of {@link #encoded}. The {@link IllegalArgumentException} for malformed text does not quote it. */
     public static ScramCredential parse(String text) {
         String[] parts = text.split("[$:]", -1);
         Optional<ScramMechanism> mechanism = ScramMechanism.named(parts[0]);
@@ -86,14 +86,14 @@ public record ScramCredential(
                 base64.decode(parts[4]));
     }
 
-    /** All of it, in the form of RFC 5803. Keep it secret: passwords can be guessed against it. */
+    /** The whole credential in the format of RFC 5803. Keep it secret, because it allows offline password guessing. */
     public String encoded() {
         Base64.Encoder base64 = Base64.getEncoder();
         return mechanism.saslName() + "$" + iterations + ":" + base64.encodeToString(salt) + "$"
                 + base64.encodeToString(storedKey) + ":" + base64.encodeToString(serverKey);
     }
 
-    /** Whether it was made from this password. A wrong one takes as long as the right one. */
+    /** Whether this credential was derived from the password. A wrong password takes as long to check as the right one. */
     public boolean isOf(String password) {
         return equals(ofSalted(mechanism, iterations, salt, mechanism.salted(password, salt, iterations)));
     }
@@ -111,7 +111,7 @@ public record ScramCredential(
         return Arrays.hashCode(storedKey);
     }
 
-    /** Without the keys, as it may be logged. */
+    /** Omits the keys, because the result may be logged. */
     @Override
     public String toString() {
         return mechanism.saslName();

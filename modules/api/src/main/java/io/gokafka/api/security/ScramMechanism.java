@@ -24,14 +24,14 @@ public enum ScramMechanism {
         this.bits = bits;
     }
 
-    /** The mechanism of a SASL name. */
+    /** Looks up a mechanism by its SASL name. */
     public static Optional<ScramMechanism> named(String saslName) {
         return Arrays.stream(values())
                 .filter(each -> each.saslName().equals(saslName))
                 .findFirst();
     }
 
-    /** Its name in SASL, as {@code SCRAM-SHA-256}. */
+    /** Its SASL name, such as {@code SCRAM-SHA-256}. */
     public String saslName() {
         return "SCRAM-SHA-" + bits;
     }
@@ -50,7 +50,7 @@ public enum ScramMechanism {
         }
     }
 
-    /** The RFC's {@code HMAC}, over the UTF-8 of a text. */
+    /** The RFC's {@code HMAC}, over the text in UTF-8. */
     public byte[] hmac(byte[] key, String text) {
         try {
             Mac mac = Mac.getInstance("HmacSHA" + bits);
@@ -61,7 +61,7 @@ public enum ScramMechanism {
         }
     }
 
-    /** The RFC's {@code SaltedPassword}. As in Apache Kafka, the password is UTF-8 and is not normalised. */
+    /** The RFC's {@code SaltedPassword}. As in Apache Kafka, the password is UTF-8 and is not normalized. */
     public byte[] salted(String password, byte[] salt, int iterations) {
         try {
             return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA" + bits)

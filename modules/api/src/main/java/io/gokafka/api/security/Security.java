@@ -3,14 +3,14 @@ package io.gokafka.api.security;
 import java.util.Optional;
 
 /**
- * What the broker gives a plugin that listens on a port. It is valid until the plugin is closed.
+ * The security services that the broker gives a plugin that listens on a port. They are valid until the plugin is closed.
  *
- * @param mode whether plain connections may be taken
- * @param tls absent when the broker has no certificate, and when security is off
- * @param logins absent when security is off
- * @param rights what clients may do
- * @param quotas how much clients may do
- * @param connections the connections of all ports for clients, by address
+ * @param mode whether plaintext connections may be accepted
+ * @param tls empty if the broker has no certificate, or security is disabled
+ * @param logins empty if security is disabled
+ * @param rights checks clients' permissions
+ * @param quotas tracks clients' usage
+ * @param connections limits the connections per address, across all client ports
  */
 public record Security(
         SecurityMode mode,
@@ -23,12 +23,12 @@ public record Security(
     public static final Security OFF = new Security(
             SecurityMode.OFF, Optional.empty(), Optional.empty(), Rights.ALL, Quotas.NONE, AddressLimit.NONE);
 
-    /** Whether plain connections must be refused. */
+    /** Whether plaintext connections must be rejected. */
     public boolean isRequired() {
         return mode == SecurityMode.REQUIRED;
     }
 
-    /** As {@link Logins#refused}. */
+    /** Like {@link Logins#refused}. */
     public void refused(String remote, String why) {
         logins.ifPresent(log -> log.refused(remote, why));
     }

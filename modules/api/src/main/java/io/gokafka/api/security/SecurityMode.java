@@ -1,17 +1,17 @@
 package io.gokafka.api.security;
 
-/** How far security is switched on. Brokers with neighbouring modes work together, so a cluster moves by rolling restarts. */
+/** How much security is enabled. Brokers in adjacent modes interoperate, so a cluster can change modes with rolling restarts. */
 public enum SecurityMode {
-    /** No TLS, no logins, no rules. */
+    /** No TLS, authentication or ACLs. */
     OFF,
-    /** Ports take TLS and logins as well as plain connections. The broker connects to the others in plain. */
+    /** Ports accept TLS and logins as well as plaintext connections. The broker connects to its peers in plaintext. */
     ALLOWED,
-    /** As {@link #ALLOWED}, but the broker connects to the others by TLS. */
+    /** Like {@link #ALLOWED}, but the broker connects to its peers over TLS. */
     PREFERRED,
-    /** Ports take TLS only, and nothing is allowed without a rule. */
+    /** Ports accept only TLS, and nothing is allowed without an ACL. */
     REQUIRED;
 
-    /** Whether the broker connects to other brokers by TLS. */
+    /** Whether the broker connects to other brokers over TLS. */
     public boolean connectsByTls() {
         return this == PREFERRED || this == REQUIRED;
     }

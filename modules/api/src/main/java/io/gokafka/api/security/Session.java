@@ -5,43 +5,45 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who a client has proved to be. Sessions come from {@link Logins}; a transport puts one into the context of each request.
+ * A client's authenticated identity. Sessions come from {@link Logins}, and a transport puts one in each request's context.
  *
- * <p><b>Threading.</b> Safe for use by several threads; nothing waits.
+ * <p><b>Threading.</b> Thread-safe, and never blocks.
  */
 public interface Session {
-    /** A client that has not logged in. Rules name it {@code User:ANONYMOUS}. */
+    /** A client that has not logged in. ACLs call it {@code User:ANONYMOUS}. */
     Session ANONYMOUS = () -> "ANONYMOUS";
 
-    /** Stands for the groups of a token that the broker does not read. Each group's denials hold then, and no group's grants. */
+    /**
+     * Represents a token's groups when the broker does not read them. The deny rules of every group then apply, but no group's allow rules.
+     */
     String UNKNOWN_GROUPS = "*";
 
     /** The user's name. */
     String user();
 
-    /** The groups of the identity provider that the client's token names. A password or a certificate has no groups. */
+    /** The identity provider groups in the client's token. Passwords and certificates carry no groups. */
     default Set<String> groups() {
         return Set.of();
     }
 
-    /** Whether the client has shown the certificate of a broker. */
+    /** Whether the client presented a broker's certificate. */
     default boolean isBroker() {
         return false;
     }
 
-    /** Whether the client has logged in by a certificate, and not by a password or a token. */
+    /** Whether the client authenticated with a certificate rather than a password or token. */
     default boolean isByCertificate() {
         return false;
     }
 
-    /** How long it lasts from now, if it ends at a known time. */
+    /** The session's remaining lifetime, if it ends at a known time. */
     default Optional<Duration> lifetime() {
         return Optional.empty();
     }
 
     /**
-     * Whether the client must log in again soon: its credential was replaced, and only a new login shows whether its password still fits.
-     * The session is valid meanwhile. A transport ends the connection at a moment at which no request fails by that.
+     * Whether the client must log in again soon, because its credential was replaced and only a new login can show whether its password is
+     * still correct. The session remains valid until then. A transport should close the connection at a moment when that fails no request.
      */
     default boolean needsNewLogin() {
         return false;

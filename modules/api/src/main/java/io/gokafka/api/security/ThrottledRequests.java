@@ -18,11 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A broker behind quotas, for protocols that cannot tell a client to wait: {@link #submit} blocks until the client is within them.
+ * Enforces quotas for protocols that cannot tell a client to wait, by blocking in {@link #submit} until the client is within them.
  *
- * <p>It blocks for two seconds at most, as the request holds memory meanwhile. A request that would have to wait longer fails with {@code
- * OVERLOADED}. A fetch holds none, and waits as long as it takes. A fetch waits again when other fetches of the
- * client have used the quota up meanwhile: an empty answer would look like the end of the log.
+ * <p>It blocks for at most two seconds, because the request holds memory in the meantime, and fails with {@code OVERLOADED} if the wait
+ * would be longer. A fetch holds no memory, so it waits as long as necessary. It also waits again if the client's other fetches have used
+ * up the quota in the meantime, because an empty response would look like the end of the log.
  */
 @Internal
 public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) implements Requests {
@@ -31,19 +31,22 @@ public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) imp
     /** Fetches that have waited together all get records while the debt is below this, so that none of them starves. */
     private static final int DEBT_AFTER_A_WAIT_MILLIS = 10_000;
 
-    /** How a request waits for its quota. A caller that holds something scarce can give that back for the time. */
+    /** How a request waits for its quota. A caller that holds something scarce can release it in the meantime. */
     public interface Pause {
-        /** Blocks for at least a positive time, or refuses the request by a {@link RequestException}. Any virtual thread may call this method. */
+        /**
+         * Blocks for at least the given positive time, or rejects the request with a {@link RequestException}. May be called on any virtual
+         * thread.
+         */
         void await(Duration time) throws InterruptedException;
     }
 
-    /** Requests sleep while they wait. */
+    /** Creates a throttle that sleeps while a request waits. */
     public ThrottledRequests(Requests broker, Quotas quotas) {
         this(broker, quotas, Thread::sleep);
     }
 
     @Override
-    @SuppressWarnings("unchecked") // a fetch is answered with its own result
+    @SuppressWarnings("unchecked") // a fetch's response is always its own result type
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext client) {
         try {
             if (request instanceof Fetch fetch) {
@@ -61,7 +64,7 @@ public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) imp
                                 QuotaType.PRODUCER_BYTE_RATE,
                                 produce.batch().sizeInBytes()));
             } else if (isMutation(request)) {
-                // The broker counts the partitions, which only the broker knows.
+                // The broker records the number of partitions, since only it knows that number.
                 millis = Math.max(millis, reserve(client, QuotaType.CONTROLLER_MUTATION_RATE, 0));
             }
             sleep(millis);
@@ -109,7 +112,7 @@ public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) imp
         return answer;
     }
 
-    /** Acquired records are locked, so the answer is never held back: the client's next fetch waits for its bytes. */
+    /** Acquired records are locked, so the response is never delayed. Instead, the client's next fetch waits to pay for these bytes. */
     private CompletableFuture<ShareFetch.Result> shareFetch(ShareFetch request, RequestContext client) {
         int waitMillis = quotas.use(client, QuotaType.CONSUMER_BYTE_RATE, 0);
         sleep(Math.max(waitMillis, quotas.reserve(client, QuotaType.REQUEST_PERCENTAGE, 1, Integer.MAX_VALUE)));
@@ -123,7 +126,7 @@ public record ThrottledRequests(Requests broker, Quotas quotas, Pause pause) imp
         return read;
     }
 
-    /** Passes a fault of the read on to the answer, and the cancellation of the answer back to the read. */
+    /** Propagates a failure of the read to the response, and cancellation of the response back to the read. */
     private static void forward(
             CompletableFuture<Fetch.Result> read,
             CompletableFuture<Fetch.Result> answer,

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 
-/** The connections of one port that have not logged in, and the choice of the one to evict. Not safe for use by several threads. */
+/** A port's unauthenticated connections, and the policy for which one to evict. Not thread-safe. */
 final class UnauthenticatedConnections {
     private static final List<Admission.Stage> STAGES = List.of(Admission.Stage.values());
 
     private record Place(String network, Admission.Stage stage) {}
 
-    private final SequencedMap<Admission, Place> all = new LinkedHashMap<>(); // the oldest first
+    private final SequencedMap<Admission, Place> all = new LinkedHashMap<>(); // oldest first
     private final Groups<String, Admission> byNetwork = new Groups<>();
     private final Groups<Place, Admission> byPlace = new Groups<>();
     private final Groups<String, Admission> large = new Groups<>();
@@ -27,7 +27,7 @@ final class UnauthenticatedConnections {
         place(connection);
     }
 
-    /** Notes that a connection has reached another stage. */
+    /** Records that a connection has reached another stage. */
     void advanced(Admission connection) {
         Place before = all.get(connection);
         if (before != null) {
@@ -42,7 +42,7 @@ final class UnauthenticatedConnections {
         byPlace.add(place, connection);
     }
 
-    /** Notes that a connection has sent further bytes beyond what a usual login needs. */
+    /** Records bytes that a connection has sent beyond what a typical login needs. */
     void addLarge(Admission connection, long bytes) {
         if (all.containsKey(connection)) {
             if (!beyondUsual.containsKey(connection)) {
@@ -73,8 +73,8 @@ final class UnauthenticatedConnections {
     }
 
     /**
-     * The connection that has stayed longest in the most crowded stage of the most crowded network. A flood stops at one stage, and an honest
-     * client passes that stage quickly. So the flood evicts its own connections, even when the honest client has the same address.
+     * The oldest connection in the most crowded stage of the most crowded network. A flood stalls at one stage, which a legitimate client
+     * passes quickly, so the flood evicts its own connections even if that client has the same address.
      */
     Admission toEvict() {
         String network = byNetwork.largest(byAge()).getFirst().network();
@@ -83,7 +83,7 @@ final class UnauthenticatedConnections {
         return byPlace.largestOf(places, byAge()).getFirst();
     }
 
-    /** The same among the connections that have sent a lot of data. */
+    /** Like {@link #toEvict}, among the connections that have sent a lot of data. */
     Admission largeToEvict() {
         return large.largest(byAge()).getFirst();
     }

@@ -9,28 +9,28 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The allowance of users who have no right at all, at one port. Nothing that they ask can be done, so they get only what a client needs to
- * learn of its missing rights. Safe for use by several threads.
+ * The allowance on one port for users with no permissions. None of their requests can succeed, so they get only what a client needs to
+ * discover that. Thread-safe.
  */
 final class UsersWithoutRights {
-    /** What the open connections of all such users may have sent together. This bounds the memory of their unfinished requests. */
+    /** The total bytes that all such users' open connections may have sent, which bounds the memory of their unfinished requests. */
     static final long MAX_BYTES = Math.min(16 << 20, HeapScale.HEAP.scale(64 << 20));
 
     static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-    /** 100 requests a second. */
+    /** 100 requests per second. */
     private static final long NANOS_PER_REQUEST = 10_000_000;
 
-    /** 1 MB a second. */
+    /** 1 MB per second. */
     private static final long NANOS_PER_BYTE = 1000;
 
-    /** A user waits this many times as long as the broker has worked for the user. So each queue takes 2 % of a processor. */
+    /** A user waits this many times as long as its request took, so each queue uses at most 2% of a processor. */
     private static final int WAIT_PER_WORK = 50;
 
-    /** A small request is slow only by chance, as in a new JVM. A few such answers must make nobody wait. */
+    /** A small request is slow only by chance, such as in a cold JVM, so a few slow ones must not make anyone wait. */
     private static final long SMALL_CHARGE_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /** A user who has been quiet may use the allowance of this time at once. */
+    /** An idle user may spend this much time's allowance in a burst. */
     private static final long BURST_NANOS = Duration.ofSeconds(8).toNanos();
 
     private static final int SMALL_BYTES = 4 << 10;
@@ -44,7 +44,7 @@ final class UsersWithoutRights {
     private final Map<Admission, Long> sent = new HashMap<>();
     private long sentByAll;
 
-    /** Spends the allowance for a request. Returns how long the request has to wait, in nanoseconds; empty when that is too long. */
+    /** Spends the allowance for a request. Returns how long the request must wait, in nanoseconds; empty if that is too long. */
     synchronized OptionalLong reserve(String user, long bytes, long now) {
         Queue queue = new Queue(user, bytes <= SMALL_BYTES);
         long wait = Math.max(0, spentUntil.getOrDefault(queue, now) - now - BURST_NANOS);
@@ -66,7 +66,7 @@ final class UsersWithoutRights {
         spentUntil.put(queue, now + Math.max(0, spentUntil.getOrDefault(queue, now) - now) + nanos);
     }
 
-    /** Counts bytes. Returns the connection to close when there are too many: the one that has sent most. */
+    /** Counts received bytes. If the total is too high, returns the connection to close, which is the one that has sent the most. */
     synchronized Optional<Admission> received(Admission connection, long bytes) {
         if (connection.stage() == Admission.Stage.CLOSED) {
             return Optional.empty();

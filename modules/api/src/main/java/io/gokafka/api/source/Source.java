@@ -28,7 +28,7 @@ public interface Source extends AutoCloseable {
     /**
      * Exports part of a gokafka cluster's state, as described by {@link io.gokafka.api.request.ExportState}.
      *
-     * @return empty if the source is another product, or a version that does not export this kind
+     * @return empty if the source is another product, or does not export this kind
      */
     default Optional<byte[]> export(String kind, String part) {
         return Optional.empty();

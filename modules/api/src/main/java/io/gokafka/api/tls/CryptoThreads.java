@@ -9,25 +9,25 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /**
- * The {@link CpuThreads} for TLS handshakes and for password hashing. Such work takes up to hundreds of milliseconds in a new JVM. Each
- * kind of work has its own threads, so clients cannot delay the handshakes on {@code raft-addr}.
+ * The {@link CpuThreads} for TLS handshakes and password hashing, which take up to hundreds of milliseconds in a cold JVM. Each kind of
+ * work has its own threads, so clients cannot delay the handshakes on {@code raft-addr}.
  *
- * <p>Name the source of a task where it is known: {@code PASSWORDS.call(List.of(address, user), task)}. Tasks without a source count as one
+ * <p>Pass a task's source if it is known, as in {@code PASSWORDS.call(List.of(address, user), task)}. All tasks without one share a single
  * source. A task must not wait for a peer.
  *
  * <p><b>Lifecycle.</b> The threads are daemons, shared by the whole process.
  *
- * <p><b>Threading.</b> Safe for use by several threads.
+ * <p><b>Threading.</b> Thread-safe.
  */
 @Internal
 public final class CryptoThreads implements Executor {
-    /** For handshakes on connections that carry Raft's messages. Both ends of a pair of brokers may shake hands at once. */
+    /** For handshakes on connections that carry Raft's messages. Two brokers may start handshakes with each other at the same time. */
     public static final CryptoThreads BROKER_HANDSHAKES = new CryptoThreads("broker handshakes", 2, 4096);
 
     /** For handshakes on the Kafka, gRPC and HTTP ports. */
     public static final CryptoThreads CLIENT_HANDSHAKES = new CryptoThreads(new CpuThreads("client handshakes"));
 
-    /** For hashing passwords, and for checking the signatures of tokens. */
+    /** For hashing passwords and verifying token signatures. */
     public static final CryptoThreads PASSWORDS = new CryptoThreads(new CpuThreads("passwords"));
 
     private final CpuThreads threads;
@@ -41,31 +41,31 @@ public final class CryptoThreads implements Executor {
     }
 
     /**
-     * Runs a task later. An accepted task always runs: when the task must leave the full queue, the thread that displaces the task runs it.
+     * Queues a task. An accepted task always runs: if it is displaced from the full queue, the displacing thread runs it.
      *
-     * @throws RejectedExecutionException when too many tasks wait
+     * @throws RejectedExecutionException if too many tasks are queued
      */
     @Override
     public void execute(Runnable task) {
         threads.execute(List.of(), task, task);
     }
 
-    /** As {@link CpuThreads#execute}. */
+    /** Like {@link CpuThreads#execute}. */
     public void execute(List<?> source, Runnable task, Runnable onDrop) {
         threads.execute(source, task, onDrop);
     }
 
     /**
-     * Runs a task and waits for its result. What the task throws is thrown here.
+     * Runs a task and waits for its result, rethrowing anything that it throws.
      *
-     * @throws RequestException {@code OVERLOADED} when too many tasks wait; {@code UNAVAILABLE} when the caller is interrupted, whose
-     *     interrupt flag stays set
+     * @throws RequestException {@code OVERLOADED} if too many tasks are queued, or {@code UNAVAILABLE} if the caller is interrupted, in
+     *     which case its interrupt flag stays set
      */
     public <T> T call(Supplier<T> task) {
         return call(List.of(), task);
     }
 
-    /** The same for a task of a known source, as {@link CpuThreads#call}. */
+    /** Like {@link CpuThreads#call}, for a task with a known source. */
     public <T> T call(List<?> source, Supplier<T> task) {
         return threads.call(source, task);
     }

@@ -46,7 +46,7 @@ final class EncryptedKeys {
             "2a864886f70d020a", "SHA384",
             "2a864886f70d020b", "SHA512");
 
-    /** Bounds the time that a file can take to about a second. OpenSSL's default is 2,048. */
+    /** Limits the time to decrypt a file to about a second. OpenSSL's default is 2,048. */
     private static final int MAX_ITERATIONS = 2_000_000;
 
     private EncryptedKeys() {}
@@ -79,7 +79,7 @@ final class EncryptedKeys {
                 method, key, parameters.part(1).part(1).content(), info.part(1).content());
     }
 
-    /** Decrypts OpenSSL's traditional format, whose header DEK-Info has the method and the IV. The key comes from EVP_BytesToKey. */
+    /** Decrypts OpenSSL's traditional format, whose DEK-Info header gives the method and the IV. The key comes from EVP_BytesToKey. */
     static byte[] traditional(String dekInfo, byte[] encrypted, String password) throws GeneralSecurityException {
         Method method = method(each -> dekInfo.startsWith(each.name() + ","));
         byte[] iv = HexFormat.of().parseHex(dekInfo.substring(method.name().length() + 1));
@@ -101,7 +101,7 @@ final class EncryptedKeys {
         cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, method.cipher()), new IvParameterSpec(iv));
         try {
             byte[] plain = cipher.doFinal(encrypted);
-            var _ = Der.read(plain).part(1); // one wrong password in 256 gives a valid padding
+            var _ = Der.read(plain).part(1); // one wrong password in 256 gives valid padding
             return plain;
         } catch (BadPaddingException | IllegalArgumentException _) {
             throw new UnrecoverableKeyException();

@@ -11,12 +11,12 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** An engine that passes every call to another engine. Threading: as that engine. */
+/** An engine that delegates every call to another, and is as thread-safe as that one. */
 @Internal
 public abstract class ForwardingEngine extends SSLEngine {
     private final SSLEngine engine;
 
-    /** Takes the engine that does the work. */
+    /** Wraps the engine that does the work. */
     protected ForwardingEngine(SSLEngine engine) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;

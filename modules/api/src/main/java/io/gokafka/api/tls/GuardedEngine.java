@@ -10,13 +10,13 @@ import javax.net.ssl.SSLException;
 
 /**
  * A server's {@link SSLEngine} that does one handshake, and bounds the work that a peer can cause after it. {@code unwrap} throws {@link
- * SSLException} at a renegotiation of TLS 1.2, and at a flood of records without data, such as the key updates of TLS 1.3.
+ * SSLException} on a TLS 1.2 renegotiation, and on a flood of records without data, such as TLS 1.3 key updates.
  *
  * <p><b>Threading.</b> One thread may unwrap while another wraps.
  */
 @Internal
 public final class GuardedEngine extends ForwardingEngine {
-    /** So many records without data may come at once. A peer earns another one with each second, and with each 16 KiB of data. */
+    /** The allowed burst of records without data. A peer earns another one every second, and for every 16 KiB of data. */
     static final int MAX_EMPTY_RECORDS = 128;
 
     private static final int BYTES_PER_EMPTY_RECORD = 16 << 10;
@@ -28,7 +28,7 @@ public final class GuardedEngine extends ForwardingEngine {
     private final LongSupplier nanos;
     private volatile boolean isEstablished;
 
-    // The unwrapping thread's.
+    // Accessed only by the unwrapping thread.
     private long emptyRecords;
     private long dataBytes;
     private long lastEmptyNanos;

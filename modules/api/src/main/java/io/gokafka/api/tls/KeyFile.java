@@ -28,8 +28,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Certificates, a private key or revocation lists, as PEM, DER, PKCS#7 or a key store (PKCS#12, JKS). Immutable. All methods throw
- * {@link ConfigException} that names the file, says what is wrong with it, and gives the command that converts it.
+ * Certificates, a private key or revocation lists, as PEM, DER, PKCS#7 or a key store (PKCS#12, JKS). Immutable. All methods throw a {@link
+ * ConfigException} that names the file, says what is wrong with it, and gives the command that converts it.
  */
 public final class KeyFile {
     private static final int MAX_BYTES = 4 << 20;
@@ -47,7 +47,7 @@ public final class KeyFile {
         this.password = password;
     }
 
-    /** Reads a file of up to 4 MiB. The password is that of a key store or of an encrypted key, else empty. */
+    /** Reads a file of up to 4 MiB. The password is for a key store or an encrypted key, and is otherwise empty. */
     public static KeyFile read(Path file, String password) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES);
@@ -66,7 +66,7 @@ public final class KeyFile {
         }
     }
 
-    /** PEM that stands in a setting; {@code source} names the setting. */
+    /** Reads PEM text from a setting, which {@code source} names. */
     public static KeyFile ofText(String source, String pem, String password) {
         return new KeyFile(source, pem.getBytes(UTF_8), password);
     }
@@ -80,7 +80,7 @@ public final class KeyFile {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
             List<X509Certificate> found = new ArrayList<>();
             for (byte[] each : isDer() ? List.of(bytes) : contents("CERTIFICATE", "PKCS7")) {
-                // A TRUSTED CERTIFICATE of OpenSSL has its trust settings behind the certificate.
+                // OpenSSL's TRUSTED CERTIFICATE has trust settings after the certificate.
                 factory.generateCertificates(
                                 new ByteArrayInputStream(Der.read(each).encoded()))
                         .forEach(certificate -> found.add((X509Certificate) certificate));
@@ -91,7 +91,7 @@ public final class KeyFile {
             return found;
         } catch (ConfigException e) {
             throw e;
-        } catch (GeneralSecurityException | RuntimeException e) { // the JDK's parser has unchecked failures, too
+        } catch (GeneralSecurityException | RuntimeException e) { // the JDK's parser also throws unchecked exceptions
             if (String.valueOf(e.getMessage()).contains("Only named ECParameters")) {
                 throw new ConfigException(
                         source
@@ -123,14 +123,14 @@ public final class KeyFile {
         }
     }
 
-    /** Whether the file is PEM with a revocation list among its blocks. OpenSSL allows such lists in a file of authorities. */
+    /** Whether the file is PEM with a revocation list among its blocks. OpenSSL allows such lists in a CA file. */
     public boolean hasRevocationList() {
         return text().contains(Pem.BEGIN + "X509 CRL");
     }
 
     /**
-     * A private key with its certificate and the issuers of that certificate, from the certificate upwards. The certificates may stand in
-     * any order in this file. The key is in {@code keyFile}, which may be this file; a key store has both.
+     * A private key with its certificate chain, leaf first. The certificates may be in any order in this file. The key is in {@code
+     * keyFile}, which may be this file; a key store contains both.
      */
     public KeyStore.PrivateKeyEntry identity(KeyFile keyFile) {
         try {
@@ -235,7 +235,7 @@ public final class KeyFile {
                 .toList();
     }
 
-    /** Says what the file has instead. */
+    /** Reports what the file contains instead. */
     private ConfigException lacks(String wanted) {
         String labels = Pem.blocks(text()).stream()
                 .map(Pem.Block::label)
@@ -279,7 +279,7 @@ public final class KeyFile {
         return Arrays.hashCode(bytes);
     }
 
-    /** Where it came from. */
+    /** The file or setting that it came from. */
     @Override
     public String toString() {
         return source;

@@ -34,7 +34,7 @@ final class KeyStores {
         }
         try {
             store = KeyStore.getInstance("PKCS12"); // reads JKS as well
-            // The certificates of JKS can be read without a password, and Kafka's clients allow that.
+            // A JKS store's certificates can be read without a password, which Kafka's clients allow.
             store.load(
                     new ByteArrayInputStream(bytes),
                     password.isEmpty() && magic(bytes) == JKS ? null : password.toCharArray());
@@ -49,7 +49,7 @@ final class KeyStores {
         }
     }
 
-    /** Whether the bytes begin as a key store does. PKCS#12 is a sequence that begins with the version 3. */
+    /** Whether the bytes look like the start of a key store. PKCS#12 is a sequence that starts with version 3. */
     static boolean isOne(byte[] bytes) {
         if (bytes.length < 10) {
             return false;

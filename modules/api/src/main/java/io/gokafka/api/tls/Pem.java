@@ -12,7 +12,7 @@ final class Pem {
     private static final String DASHES = "-----";
     private static final int MAX_LABEL_LENGTH = 64;
 
-    /** One block. {@code body} is the text between the lines BEGIN and END. */
+    /** One block. {@code body} is the text between the BEGIN and END lines. */
     record Block(String label, String body) {
         /** The decoded bytes; throws {@link IllegalArgumentException} when the body is not Base64. */
         byte[] content() {

@@ -12,7 +12,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decodes private keys, and tells whether a private key belongs to a public key. */
+/** Decodes private keys, and checks whether a private key belongs to a public key. */
 final class PrivateKeys {
     private static final byte[] VERSION_0 = {Der.INTEGER, 1, 0};
 
@@ -29,12 +29,12 @@ final class PrivateKeys {
                 : decrypted(block.content(), password);
     }
 
-    /** The same for DER. A plain key begins with a version, and an encrypted key begins with an algorithm. */
+    /** Decrypts a DER key if necessary. An unencrypted key starts with a version, and an encrypted one with an algorithm. */
     static byte[] decrypted(byte[] encoded, String password) throws GeneralSecurityException {
         return Der.read(encoded).part(0).tag() == Der.INTEGER ? encoded : EncryptedKeys.pkcs8(encoded, password);
     }
 
-    /** Why TLS cannot use this kind of key, if TLS cannot. */
+    /** Why TLS cannot use this kind of key; empty if it can. */
     static Optional<String> objection(PublicKey key) {
         return switch (key) {
             case RSAKey rsa
@@ -71,7 +71,7 @@ final class PrivateKeys {
         }
     }
 
-    /** Two files are replaced one after the other. Between the two, they must not be used together. */
+    /** The key and certificate files are replaced one after the other, and the mismatched pair in between must not be used. */
     private static boolean isPair(PrivateKey key, PublicKey pair) throws GeneralSecurityException {
         if (key instanceof RSAKey own && pair instanceof RSAKey other) {
             boolean isSame = own.getModulus().equals(other.getModulus());

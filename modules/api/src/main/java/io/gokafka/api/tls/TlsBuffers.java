@@ -6,14 +6,14 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 
 /**
- * Buffers for several TLS records, so that one system call moves them all. A connection holds one only while bytes are under way. Safe for
- * use by several threads.
+ * Buffers for several TLS records, so that one system call moves them all. A connection holds one only while bytes are in transit.
+ * Thread-safe.
  */
 final class TlsBuffers {
-    /** The largest record that the JDK takes, with room to spare. */
+    /** The largest record that the JDK accepts, plus a margin. */
     static final int RECORD = 34 << 10;
 
-    /** The largest read or write that a socket of the JDK makes at once. */
+    /** The largest single read or write that a JDK socket performs. */
     private static final int LARGE = 128 << 10;
 
     private static final int MAX_LARGE = 128;
@@ -23,13 +23,13 @@ final class TlsBuffers {
 
     private TlsBuffers() {}
 
-    /** An empty buffer. When slow peers hold all large ones, it has room for one record. */
+    /** An empty buffer. If slow peers hold all the large ones, it has room for just one record. */
     static ByteBuffer take() {
         ByteBuffer free = FREE.pollFirst();
         return free != null ? free.clear() : ByteBuffer.allocate(UNMADE.tryAcquire() ? LARGE : RECORD);
     }
 
-    /** Takes back any buffer; its owner must not use it again. */
+    /** Returns any buffer to the pool. The caller must not use it again. */
     static void give(ByteBuffer buffer) {
         if (buffer.capacity() == LARGE) {
             FREE.addFirst(buffer);

@@ -20,11 +20,11 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSession;
 
 /**
- * TLS over a blocking channel. Unlike {@code SSLSocket}, it moves many records with one system call, holds 2 KiB of buffers when idle,
- * and never waits in {@link #close}.
+ * TLS over a blocking channel. Unlike {@code SSLSocket}, it moves many records with one system call, holds 2 KiB of buffers when idle, and
+ * never waits in {@link #close}.
  *
- * <p><b>Lifecycle.</b> {@link #handshake} comes first. The end of the channel below is the end of the stream, also without TLS's own
- * notice, so the protocol above must know where its messages end.
+ * <p><b>Lifecycle.</b> {@link #handshake} comes first. The end of the underlying channel ends the stream even without a TLS close
+ * notification, so the application protocol must know where its messages end.
  *
  * <p><b>Threading.</b> One thread may read while another writes. Any thread may close.
  */
@@ -37,17 +37,17 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
     private final TlsReader reader;
     private final ReentrantLock reading = new ReentrantLock();
 
-    /** Makes one whose handshake computes on {@link CryptoThreads#CLIENT_HANDSHAKES}; nothing is sent yet. */
+    /** Creates a channel whose handshake runs on {@link CryptoThreads#CLIENT_HANDSHAKES}. Nothing is sent yet. */
     public TlsChannel(ByteChannel channel, SSLEngine engine) {
         this(channel, engine, CryptoThreads.CLIENT_HANDSHAKES);
     }
 
-    /** Makes one whose handshake computes on the given threads; nothing is sent yet. */
+    /** Creates a channel whose handshake runs on the given threads. Nothing is sent yet. */
     public TlsChannel(ByteChannel channel, SSLEngine engine, CryptoThreads threads) {
         this(channel, channel, engine, threads::call);
     }
 
-    /** Makes one for an accepted connection. The admission counts the bytes, and computes the handshake. Nothing is sent yet. */
+    /** Creates a channel for an accepted connection, whose admission counts the bytes and runs the handshake. Nothing is sent yet. */
     public TlsChannel(ByteChannel channel, SSLEngine engine, Admission admission) {
         this(channel, admission.counting(channel), engine, admission::computeHandshake);
     }
@@ -61,16 +61,16 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
     }
 
     /**
-     * Shakes hands. It has no time limit: the caller closes the channel when the peer is too slow.
+     * Performs the handshake. There is no timeout, so the caller must close the channel if the peer is too slow.
      *
-     * @throws SSLException when one side refuses the other; the peer is told why
-     * @throws IOException also when too many handshakes wait for the {@link CryptoThreads}
+     * @throws SSLException if either side rejects the other; the peer is told why
+     * @throws IOException also if too many handshakes are queued for the {@link CryptoThreads}
      */
     public SSLSession handshake() throws IOException {
         reading.lock();
         try {
             if (engine.getUseClientMode()) {
-                compute(engine::beginHandshake); // a client makes its keys here
+                compute(engine::beginHandshake); // a client generates its keys here
             } else {
                 engine.beginHandshake();
             }
@@ -84,8 +84,7 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
                     }
                 }
             }
-        } catch (
-                SSLHandshakeException e) { // not for a peer that speaks no TLS: it would take the alert for a huge size
+        } catch (SSLHandshakeException e) { // not for a non-TLS peer, which would mistake the alert for a huge size
             sendAlert(e);
             throw e;
         } finally {
@@ -101,7 +100,7 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         void run() throws IOException;
     }
 
-    /** Runs a step that takes CPU time. The step is left out when the channel was closed while the step waited. */
+    /** Runs a CPU-intensive step, unless the channel was closed while it was queued. */
     private void compute(Step step) throws IOException {
         Optional<IOException> failure;
         try {
@@ -149,7 +148,10 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         }
     }
 
-    /** The bytes that were received but not read yet, including the TLS overhead of those that are still encrypted. For the reader. */
+    /**
+     * The bytes that were received but not read yet, including the TLS overhead of those that are still encrypted. Only for the reading
+     * thread.
+     */
     public int buffered() {
         reading.lock();
         try {
@@ -159,7 +161,7 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         }
     }
 
-    /** Writes all that remains. */
+    /** Writes all remaining bytes. */
     @Override
     public int write(ByteBuffer source) throws IOException {
         return (int) write(new ByteBuffer[] {source});
@@ -170,7 +172,7 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         return write(Arrays.copyOfRange(sources, offset, offset + length));
     }
 
-    /** Writes all that remains. */
+    /** Writes all remaining bytes. */
     @Override
     public long write(ByteBuffer[] sources) throws IOException {
         long count = TlsWriter.remaining(sources);
@@ -178,7 +180,7 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         return count;
     }
 
-    /** Tells the peer that nothing more is sent. Blocks as a write does. */
+    /** Tells the peer that nothing more will be sent. Blocks like a write. */
     public void shutdownOutput() throws IOException {
         engine.closeOutbound();
         writer.flush();
@@ -200,7 +202,7 @@ public final class TlsChannel implements ByteChannel, GatheringByteChannel {
         releaseIfClosed();
     }
 
-    /** A thread that still reads does this when it leaves. */
+    /** If a thread is still reading, it does this when it returns. */
     private void releaseIfClosed() {
         if (!channel.isOpen() && reading.tryLock()) {
             try {

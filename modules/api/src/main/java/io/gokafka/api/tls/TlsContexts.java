@@ -13,7 +13,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Makes contexts of keys and certificates. Throws {@link ConfigException} when the JDK refuses them. */
+/** Builds TLS contexts from keys and certificates. Throws {@link ConfigException} if the JDK rejects them. */
 public final class TlsContexts {
     private TlsContexts() {}
 
@@ -32,7 +32,7 @@ public final class TlsContexts {
         }
     }
 
-    /** A context that shows a certificate, if there is one, and checks the peer's. */
+    /** A context that presents a certificate, if there is one, and verifies the peer's. */
     public static SSLContext of(Optional<KeyStore.PrivateKeyEntry> own, X509TrustManager trust) {
         try {
             char[] password = {};
@@ -51,7 +51,7 @@ public final class TlsContexts {
         }
     }
 
-    /** JKS, as the store stays in memory: PKCS#12 would spend a start's time on encrypting the key. */
+    /** Uses JKS because the store stays in memory, and PKCS#12 would slow down startup by encrypting the key. */
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);

@@ -8,12 +8,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-/** Receives and decrypts. For one thread at a time. */
+/** Receives and decrypts. For use by one thread at a time. */
 final class TlsReader {
-    /** What an idle connection waits with. Most requests without records fit. */
+    /** The buffer size of an idle connection, which is enough for most requests without records. */
     private static final int SMALL = 2 << 10;
 
-    /** A fast peer never lets a read wait, so a virtual thread would keep its carrier. These records take up to 2 ms. */
+    /** With a fast peer a read never blocks, so a virtual thread would keep its carrier. This many records take up to 2 ms. */
     private static final int RECORDS_BETWEEN_YIELDS = 128;
 
     private final SSLEngine engine;
@@ -22,10 +22,10 @@ final class TlsReader {
     private final ByteBuffer small = ByteBuffer.allocate(SMALL);
     private final ByteBuffer none = ByteBuffer.allocate(0);
 
-    /** Received and not decrypted. */
+    /** Received but not yet decrypted. */
     private ByteBuffer records = small;
 
-    /** Decrypted and not read. */
+    /** Decrypted but not yet read. */
     private ByteBuffer plain = none;
 
     private int decrypted;
@@ -37,7 +37,7 @@ final class TlsReader {
         small.limit(0);
     }
 
-    /** Takes in one record of the handshake. */
+    /** Consumes one handshake record. */
     void readHandshake() throws IOException {
         ByteBuffer unused = TlsBuffers.take();
         SSLEngineResult.Status status;
@@ -52,7 +52,7 @@ final class TlsReader {
         }
     }
 
-    /** Reads what has come, and waits only when that is nothing; -1 at the end. */
+    /** Reads the available bytes, blocking only if there are none. Returns -1 at the end of the stream. */
     int read(ByteBuffer target) throws IOException {
         int start = target.position();
         while (target.hasRemaining()) {
@@ -70,7 +70,7 @@ final class TlsReader {
         return target.position() - start;
     }
 
-    /** Decrypts one record, straight into the target if it fits. False when no whole one is there. */
+    /** Decrypts one record, directly into the target if it fits. Returns false if no complete record is available. */
     @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields gives its carrier to the next one
     private boolean decrypt(ByteBuffer target) throws IOException {
         if (!records.hasRemaining()) {
@@ -143,7 +143,7 @@ final class TlsReader {
         }
     }
 
-    /** Gives the buffers back, with whatever is unread. */
+    /** Returns the buffers to the pool, discarding any unread bytes. */
     void release() {
         TlsBuffers.give(records);
         TlsBuffers.give(plain);

@@ -20,10 +20,10 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket whose streams are plain at first, and encrypted after a handshake. So one port can serve both. Time-outs, options and
- * {@link #close} are those of a plain socket.
+ * A socket whose streams are plaintext at first and encrypted after a handshake, so that one port can serve both. Timeouts, options and
+ * {@link #close} behave as on a plain socket.
  *
- * <p><b>Threading.</b> One thread sets it up, before the streams are asked for. Then as {@link TlsChannel}.
+ * <p><b>Threading.</b> One thread sets it up before the streams are requested. After that, it behaves like {@link TlsChannel}.
  */
 @Internal
 public class TlsSocket extends Socket {
@@ -37,7 +37,7 @@ public class TlsSocket extends Socket {
 
     /** Accepts connections as {@link TlsSocket}s. */
     public static class Server extends ServerSocket {
-        /** An unbound one. */
+        /** Creates an unbound server socket. */
         public Server() throws IOException {}
 
         @Override
@@ -49,9 +49,9 @@ public class TlsSocket extends Socket {
     }
 
     /**
-     * Waits for the peer's first byte, and tells whether a TLS handshake begins with it. The byte is still to be read.
+     * Waits for the peer's first byte without consuming it, and returns whether it starts a TLS handshake.
      *
-     * @throws EOFException when the peer leaves without a word
+     * @throws EOFException if the peer disconnects without sending anything
      */
     public final boolean beginsWithTls() throws IOException {
         int first = plain().read();
@@ -62,17 +62,17 @@ public class TlsSocket extends Socket {
         return first == Tls.FIRST_BYTE;
     }
 
-    /** As {@link TlsChannel#handshake}. */
+    /** Like {@link TlsChannel#handshake}. */
     public final SSLSession handshake(SSLEngine engine) throws IOException {
         return handshake(engine, CryptoThreads.CLIENT_HANDSHAKES);
     }
 
-    /** As {@link TlsChannel#handshake}, computed on the given threads. */
+    /** Like {@link TlsChannel#handshake}, running on the given threads. */
     public final SSLSession handshake(SSLEngine engine, CryptoThreads threads) throws IOException {
         return handshake(new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, threads));
     }
 
-    /** As {@link TlsChannel#handshake}, within the limits of the port that has accepted this socket. */
+    /** Like {@link TlsChannel#handshake}, within the limits of the port that accepted this socket. */
     public final SSLSession handshake(SSLEngine engine, Admission admission) throws IOException {
         return handshake(new TlsChannel(new Streams(plain(), super.getOutputStream()), engine, admission));
     }
@@ -125,7 +125,7 @@ public class TlsSocket extends Socket {
         }
     }
 
-    /** The plain streams as a channel for buffers in the heap. The JDK's adapter would move 8 KiB at a time. */
+    /** The plain streams as a channel for heap buffers. The JDK's adapter would move 8 KiB at a time. */
     private final class Streams implements ByteChannel {
         private final InputStream in;
         private final OutputStream out;

@@ -10,7 +10,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-/** Encrypts and sends. Safe for use by several threads. */
+/** Encrypts and sends. Thread-safe. */
 final class TlsWriter {
     private static final ByteBuffer[] NOTHING = {};
     private static final int MAX_OWED = 8 << 10;
@@ -19,7 +19,7 @@ final class TlsWriter {
     private final WritableByteChannel channel;
     private final ReentrantLock sending = new ReentrantLock();
 
-    /** Records that the reader had to make; they go before the next ones. Guarded by this. */
+    /** Records that the reading thread had to generate, which are sent before any others. Guarded by this. */
     private final ByteArrayOutputStream owed = new ByteArrayOutputStream(0);
 
     TlsWriter(SSLEngine engine, WritableByteChannel channel) {
@@ -45,7 +45,7 @@ final class TlsWriter {
         }
     }
 
-    /** Sends what the engine has of its own: messages of the handshake, or an alert. */
+    /** Sends the engine's own output: handshake messages or an alert. */
     void flush() throws IOException {
         write(NOTHING);
     }
@@ -71,8 +71,8 @@ final class TlsWriter {
     }
 
     /**
-     * Makes the answer to a key update, without which the engine reads no more. It is sent with the next data: two readers that waited for
-     * their full sockets would wait for each other.
+     * Generates the response to a key update, without which the engine stops reading. It is sent with the next data, because two readers
+     * that each blocked on a full socket would deadlock.
      */
     synchronized void answerLater() throws IOException {
         ByteBuffer record = ByteBuffer.allocate(TlsBuffers.RECORD);

@@ -1,6 +1,4 @@
-/**
- * Shared machinery: TLS with the JDK's implementation, for plugins and clients. Here are files of keys, contexts, and blocking connections.
- */
+/** Shared machinery: TLS with the JDK's implementation, for plugins and clients. It covers key files, contexts and blocking connections. */
 @NullMarked
 package io.gokafka.api.tls;
 
