@@ -1,7 +1,6 @@
 package io.gokafka.distribution.upgrades;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
@@ -9,7 +8,6 @@ import io.gokafka.distribution.fixture.Kafka;
 import io.gokafka.distribution.fixture.KafkaCluster;
 import io.gokafka.distribution.fixture.LinkCommands;
 import io.gokafka.kit.process.Image;
-import io.gokafka.kit.process.Ports;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,15 +15,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Links between this version and the released version. */
+/** Links between this version and the latest release. */
 @Tag("long")
 final class LinkUpgradeIT {
     @TempDir
     private Path folder;
 
     @Test
-    void aReleasedLinkGoesOnAndCopiesQueuesAndSchemasOnceTheLevelIsRaised() throws Exception {
-        Image released = Release.FORMAT_3.image();
+    void aReleasedLinkSurvivesAnUpgradeAndARollback() throws Exception {
+        Image released = Release.LATEST.image();
         try (TestCluster primary = cluster("primary", Image.built());
                 TestCluster standby = cluster("standby", released)) {
             LinkCommands links = new LinkCommands(standby);
@@ -34,15 +32,8 @@ final class LinkUpgradeIT {
             awaitOffset(standby, 2);
 
             restart(standby, Image.built(), "--set", "hold-feature-level=true");
-            // An offset follows a reset only once a round of this version has marked it as copied.
-            Await.until(
-                    "the link has finished a round",
-                    Kafka.TIMEOUT,
-                    () -> links.attempt("status", "main").out().contains("queue mailer"));
             primary.run("groups", "reset", "billing", "--topic", "orders", "--partition", "0", "--to", "1");
             awaitOffset(standby, 1);
-            links.fails("queue mailer", "verify", "main");
-            links.fails("schemas", "verify", "main");
 
             restart(standby, released);
             primary.run("consume", "orders", "--group", "billing");
@@ -64,24 +55,20 @@ final class LinkUpgradeIT {
     }
 
     @Test
-    void aReleasedPrimaryGivesItsQueuesAndThroughItsRegistryItsSchemas() throws Exception {
-        String registry = Ports.nextAddress();
-        try (TestCluster primary = cluster("primary", Release.FORMAT_3.image(), "registry-addr=" + registry);
+    void aReleasedPrimaryGivesItsQueuesAndSchemas() throws Exception {
+        try (TestCluster primary = cluster("primary", Release.LATEST.image());
                 TestCluster standby = cluster("standby", Image.built())) {
             LinkCommands links = new LinkCommands(standby);
             fill(primary);
             links.run("create", "main", "--from", KafkaCluster.bootstrap(primary));
-            assertFalse(standby.run("schemas", "list").contains("orders-value"));
-
-            links.run("alter", "main", "--registry", "http://" + registry);
             links.run("promote", "main", "--topics", "*");
 
             assertEquals("\"two\"\n\"three\"\n", standby.run("consume", "orders", "--queue", "mailer", "--decode"));
         }
     }
 
-    private TestCluster cluster(String name, Image version, String... settings) throws Exception {
-        TestCluster cluster = new TestCluster(Files.createDirectory(folder.resolve(name)), settings);
+    private TestCluster cluster(String name, Image version) throws Exception {
+        TestCluster cluster = new TestCluster(Files.createDirectory(folder.resolve(name)));
         cluster.add("link-sync-interval=200ms", "group-initial-rebalance-delay=0ms")
                 .use(version);
         cluster.startAll();

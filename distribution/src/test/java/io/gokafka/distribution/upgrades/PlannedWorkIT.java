@@ -39,7 +39,7 @@ class PlannedWorkIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"jgroups-raft", "jgroups"}) // the released version lacks the name builtin
+    @ValueSource(strings = {"jgroups-raft", "builtin"})
     void noSendFailsAndNoRecordIsLost(String consensus) throws Exception {
         Assumptions.assumeTrue(Files.exists(SARAMA), "needs distribution/src/test/sarama.sh");
         String store =

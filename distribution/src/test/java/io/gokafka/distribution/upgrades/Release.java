@@ -58,6 +58,16 @@ enum Release {
         return Image.startedBy(launcher);
     }
 
+    /** One of the version's stored samples. */
+    Path archive(String kind, String consensus) {
+        return Path.of("src/test/resources/released/data")
+                .resolve("format-%d-%s-%s.tar.gz".formatted(ordinal() + 1, kind, consensus));
+    }
+
+    static void awaitLevel(TestCluster cluster, int level) {
+        Await.until("the cluster is at feature level " + level, Kafka.TIMEOUT, () -> levelOf(cluster) == level);
+    }
+
     /** The feature level that a cluster uses, as its brokers say. */
     static int levelOf(TestCluster cluster) {
         try (GokafkaClient client = cluster.connect()) {
