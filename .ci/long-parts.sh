@@ -8,7 +8,7 @@ long_parts=(
 )
 
 # The long tests that need another program than gokafka have parts of their own.
-with_old_versions=RollingUpgradeIT,LinkUpgradeIT
+with_old_versions=RollingUpgradeIT,LinkUpgradeIT,ReleasedClusterIT
 with_kafka=KafkaAsSourceIT,StreamsBackupIT,FailoverGuideIT,MoveFromKafkaIT,ShareGroupsAsInKafkaIT,SecuredSourceIT,SilentBrokerIT
 
 # The packages of image tests that long-clients runs. long-brokers runs all others.
@@ -43,7 +43,7 @@ part_hostile-load() {
 }
 
 part_upgrades() {
-  $tests/released.sh all
+  $tests/released.sh all # only the latest release is rolled; the older ones must be refused
   long_image_tests distribution $with_old_versions
 }
 

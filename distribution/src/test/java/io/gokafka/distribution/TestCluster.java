@@ -88,9 +88,14 @@ public final class TestCluster implements AutoCloseable {
 
     /** A broker that is not started yet, with settings of its own beside those of all. */
     public BrokerNode add(String... own) throws IOException {
+        return add(Ports.next(4), own);
+    }
+
+    /** The same on given ports, for gRPC, Raft, HTTP and Kafka. */
+    public BrokerNode add(int[] ports, String... own) {
         List<String> all = new ArrayList<>(settings);
         all.addAll(List.of(own));
-        BrokerNode node = new BrokerNode(directory, "node" + (nodes.size() + 1), Ports.next(4), all);
+        BrokerNode node = new BrokerNode(directory, "node" + (nodes.size() + 1), ports, all);
         nodes.add(node);
         return node;
     }

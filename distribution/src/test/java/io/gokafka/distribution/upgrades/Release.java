@@ -61,7 +61,7 @@ enum Release {
     /** One of the version's stored samples. */
     Path archive(String kind, String consensus) {
         return Path.of("src/test/resources/released/data")
-                .resolve("format-%d-%s-%s.tar.gz".formatted(ordinal() + 1, kind, consensus));
+                .resolve("format-%s-%s-%s.tar.gz".formatted(name().substring("FORMAT_".length()), kind, consensus));
     }
 
     static void awaitLevel(TestCluster cluster, int level) {

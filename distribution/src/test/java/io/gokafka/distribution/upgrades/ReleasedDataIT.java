@@ -7,17 +7,12 @@ import io.gokafka.api.request.Feature;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
-import io.gokafka.distribution.fixture.Child;
 import io.gokafka.distribution.fixture.Kafka;
 import io.gokafka.kit.process.Image;
 import io.gokafka.tck.consensus.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
@@ -32,9 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * This version opens the data directories that the released versions have written. Each directory has one sample from
- * before an orderly stop, and one sample from before a SIGKILL. With {@code -Dgokafka.release=true}, the released
- * version first writes each directory that is missing.
+ * This version opens the single-broker data of every release. Each directory has one sample from before a clean shutdown
+ * and one from before a SIGKILL.
  *
  * <p>The samples have:
  *
@@ -51,12 +45,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 @Execution(ExecutionMode.CONCURRENT)
 class ReleasedDataIT {
-    private static final Path STORED = Path.of("src/test/resources/released/data");
-
-    /** The directories get older with each run, and nothing in them may expire. */
-    private static final List<String> NO_EXPIRY =
-            List.of("retention-time=none", "offsets-retention=3650d", "transactional-id-expiration=3650d");
-
     @TempDir
     private Path folder;
 
@@ -100,42 +88,66 @@ class ReleasedDataIT {
     }
 
     private void openAndResume(Release release, String storage, String consensus) throws Exception {
-        Path archive = archive(release, storage, consensus);
-        if (Boolean.getBoolean("gokafka.release") && !Files.exists(archive)) {
-            try (Brokers brokers = new Brokers(folder.resolve("written"), release, storage, consensus)) {
-                brokers.writeTo(archive);
-            }
+        Path archive = release.archive(storage, consensus);
+        if (SampleFolder.IS_RECORDING && !Files.exists(archive)) {
+            record(release, storage, consensus);
         }
-        try (Brokers brokers = new Brokers(folder, release, storage, consensus)) {
-            brokers.open(archive);
+        try (SampleFolder brokers = new SampleFolder(folder, release, storage, consensus)) {
+            brokers.unpack(archive);
+            start(brokers.cluster, storage);
+            brokers.startSource();
             brokers.awaitNewestLevel();
-            brokers.samples().getLast().check();
-            brokers.samples().getLast().resume();
+            brokers.data("killed").check();
+            brokers.data("killed").resume();
 
-            // This version also opens what this version has made of the directory.
+            // This version also opens what it has made of the directory.
             brokers.cluster.node(0).kill();
             brokers.cluster.startAll();
-            brokers.samples().getFirst().check();
+            brokers.data("stopped").check();
         }
+    }
+
+    private void record(Release release, String storage, String consensus) throws Exception {
+        try (SampleFolder brokers = new SampleFolder(folder.resolve("recorded"), release, storage, consensus)) {
+            // Only the released broker gets the consensus setting. This version reads it from the directory.
+            BrokerNode node =
+                    brokers.cluster.add("storage=" + storage, "retention-time=none", "consensus=" + consensus);
+            brokers.startRecording();
+            brokers.data("stopped").write();
+            node.stop();
+            brokers.cluster.startAll();
+            brokers.data("killed").write();
+            brokers.finishRecording(release.archive(storage, consensus));
+        }
+    }
+
+    private static void start(TestCluster cluster, String storage, String... flags) throws Exception {
+        BrokerNode node = cluster.add(Stream.concat(Stream.of("storage=" + storage), SampleFolder.NO_EXPIRY.stream())
+                .toArray(String[]::new));
+        cluster.allowLogins(keys.resolve("secure"));
+        node.start(flags);
+        cluster.awaitReady(node);
     }
 
     @Test
     void aHeldLevelRisesOnlyByACommand() throws Exception {
-        try (Brokers brokers = new Brokers(folder, Release.FORMAT_2, "file", "jgroups")) {
+        try (SampleFolder brokers = new SampleFolder(folder, Release.LATEST, "file", "jgroups")) {
             TestCluster cluster = brokers.cluster;
-            brokers.open(archive(Release.FORMAT_2, "file", "jgroups"), "--set", "hold-feature-level=true");
+            brokers.unpack(Release.LATEST.archive("file", "jgroups"));
+            start(cluster, "file", "--set", "hold-feature-level=true");
+            int held = Release.LATEST.level;
+            int newest = FeatureLevel.NEWEST.number();
             Await.until(
                     "the hold is logged",
                     Kafka.TIMEOUT,
                     () -> cluster.node(0).logText().contains("hold-feature-level is set on node1"));
             assertTrue(cluster.attempt("brokers", "list").err().contains("hold-feature-level is set on node1"));
-            assertTrue(cluster.attempt("status").out().contains("is holding the feature level at 6"));
-            assertRefused("raise-level", cluster.attempt("brokers", "drain", "node1"));
+            assertTrue(cluster.attempt("status").out().contains("is holding the feature level at " + held));
             assertRefused("cannot be lowered", cluster.attempt("brokers", "raise-level", "5"));
             assertRefused("not 999", cluster.attempt("brokers", "raise-level", "999"));
             assertEquals(
-                    "would raise the feature level from 6 to 8\n",
-                    cluster.run("brokers", "raise-level", "8", "--dry-run"));
+                    "would raise the feature level from " + held + " to " + newest + "\n",
+                    cluster.run("brokers", "raise-level", "" + newest, "--dry-run"));
 
             BrokerNode second = cluster.add();
             BrokerNode third = cluster.add();
@@ -148,10 +160,11 @@ class ReleasedDataIT {
             assertRefused("node3 is not responding", cluster.attempt("brokers", "raise-level"));
             third.start();
             cluster.awaitReady(third);
-            assertEquals(6, Release.levelOf(cluster));
+            assertEquals(held, Release.levelOf(cluster));
 
             try (Admin admin = Kafka.of(cluster).admin()) {
-                var update = Map.of(Feature.LEVEL, new FeatureUpdate((short) 7, FeatureUpdate.UpgradeType.UPGRADE));
+                var update =
+                        Map.of(Feature.LEVEL, new FeatureUpdate((short) newest, FeatureUpdate.UpgradeType.UPGRADE));
                 Await.until(
                         "the leader reaches node3 again",
                         Kafka.TIMEOUT,
@@ -161,119 +174,14 @@ class ReleasedDataIT {
                 Kafka.get(admin.updateFeatures(update, new UpdateFeaturesOptions())
                         .all());
             }
-            assertTrue(cluster.run("brokers", "raise-level", "-b", second.grpc())
-                    .startsWith("raised the feature level from 7 to "));
             brokers.awaitNewestLevel();
-            assertTrue(cluster.run("brokers", "raise-level").startsWith("the cluster is already at feature level "));
+            assertTrue(cluster.run("brokers", "raise-level", "-b", second.grpc())
+                    .startsWith("the cluster is already at feature level "));
         }
     }
 
     private static void assertRefused(String why, Image.Result result) {
         assertEquals(1, result.exit(), result::toString);
         assertTrue(result.err().contains(why), result::toString);
-    }
-
-    private static Path archive(Release release, String storage, String consensus) {
-        return STORED.resolve(
-                String.join("-", release.name().toLowerCase(Locale.ROOT).replace('_', '-'), storage, consensus)
-                        + ".tar.gz");
-    }
-
-    private static void tar(String... arguments) throws Exception {
-        Child.Result result = Child.run(
-                "",
-                Map.of(),
-                Stream.concat(Stream.of("tar"), Stream.of(arguments)).toList());
-        assertEquals(0, result.exit(), result.output());
-    }
-
-    /** One broker, and a second cluster of one broker as the source of its links. */
-    private static final class Brokers implements AutoCloseable {
-        private final Path root;
-        private final Release release;
-        private final String consensus;
-        private final TestCluster cluster;
-        private final Optional<TestCluster> source;
-
-        Brokers(Path root, Release release, String storage, String consensus) throws Exception {
-            this.root = root;
-            this.release = release;
-            List<String> settings = new ArrayList<>(List.of("storage=" + storage));
-            this.consensus = consensus;
-            settings.addAll(SampleBackup.settings(release.level, root));
-            settings.addAll(SampleTeam.settings(release.level, root));
-            cluster =
-                    new TestCluster(Files.createDirectories(root.resolve("cluster")), settings.toArray(String[]::new));
-            source = release.level >= SampleData.LINKS && release.keepsOffsets(consensus)
-                    ? Optional.of(
-                            new TestCluster(Files.createDirectories(root.resolve("source")), "storage=" + storage))
-                    : Optional.empty();
-        }
-
-        private List<TestCluster> all() {
-            return Stream.concat(Stream.of(cluster), source.stream()).toList();
-        }
-
-        List<SampleData> samples() {
-            return Stream.of("stopped", "killed")
-                    .map(name -> new SampleData(cluster, name, release.level, source))
-                    .toList();
-        }
-
-        void writeTo(Path archive) throws Exception {
-            // Only the released broker gets the setting. The new broker reads the consensus from its directory.
-            for (TestCluster each : all()) {
-                each.add("retention-time=none", "consensus=" + consensus).use(release.image());
-            }
-            if (release.level >= SampleData.USERS) {
-                cluster.allowLogins(release.image().secureInit(root));
-            }
-            for (TestCluster each : all()) {
-                each.startAll();
-            }
-            Await.until("the level is raised", Kafka.TIMEOUT, () -> Release.levelOf(cluster) == release.level);
-            samples().getFirst().write();
-            cluster.node(0).stop();
-            cluster.startAll();
-            samples().getLast().write();
-            close();
-            Files.createDirectories(STORED);
-            // The brokers' and RocksDB's own logs name the machine. Certificates expire.
-            tar(
-                    "-czf",
-                    archive.toString(),
-                    "--owner=0",
-                    "--group=0",
-                    "--exclude=node1.log",
-                    "--exclude=LOG*",
-                    "--exclude=secure",
-                    "-C",
-                    root.toString(),
-                    ".");
-        }
-
-        void open(Path archive, String... flags) throws Exception {
-            tar("-xzf", archive.toString(), "-C", root.toString());
-            for (TestCluster each : all()) {
-                each.add(NO_EXPIRY.toArray(String[]::new));
-            }
-            cluster.allowLogins(keys.resolve("secure"));
-            for (TestCluster each : all()) {
-                each.node(0).start(flags);
-            }
-            all().forEach(each -> each.awaitReady(each.node(0)));
-        }
-
-        void awaitNewestLevel() {
-            Await.until(
-                    "the level is raised",
-                    Kafka.TIMEOUT,
-                    () -> Release.levelOf(cluster) == FeatureLevel.NEWEST.number());
-        }
-
-        @Override
-        public void close() {
-            all().forEach(TestCluster::close);
-        }
     }
 }

@@ -14,6 +14,7 @@ import io.gokafka.api.security.QuotaEntity;
 import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.TestCluster;
 import io.gokafka.distribution.fixture.Kafka;
 import io.gokafka.distribution.fixture.KafkaCluster;
@@ -42,8 +43,8 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A little of each kind of state that a feature level has. One version writes the state, and another version checks the state. The stored data
- * directories were written by this class, so what the class writes for a released level must not change.
+ * A little of each kind of state that a feature level has. One version writes the state and another checks it. This class wrote the
+ * stored samples, so what it writes for a released level must not change.
  *
  * @param cluster must allow logins from level {@link #USERS} on, and have {@link SampleBackup#settings} and {@link SampleTeam#settings}
  * @param name begins the names of all topics, groups, users and subjects
@@ -115,7 +116,8 @@ record SampleData(TestCluster cluster, String name, int level, Optional<TestClus
 
     static void create(TestCluster where, String topic, Map<String, String> configs) {
         try (Admin admin = Kafka.of(where).admin()) {
-            NewTopic wanted = new NewTopic(topic, 1, (short) where.nodes().size()).configs(configs);
+            long running = where.nodes().stream().filter(BrokerNode::isRunning).count();
+            NewTopic wanted = new NewTopic(topic, 1, (short) running).configs(configs);
             Kafka.get(admin.createTopics(List.of(wanted)).all());
             Kafka.awaitLeaders(admin, topic, 1);
         }
