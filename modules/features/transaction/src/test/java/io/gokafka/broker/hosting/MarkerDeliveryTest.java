@@ -90,7 +90,7 @@ final class MarkerDeliveryTest {
     void aBusyPartitionDoesNotHoldUpTheOthers() {
         world.createTopic("t", 2);
         Await.result(world.metadata.raiseLevel(
-                FeatureLevel.TRANSACTIONS, world.metadata.image().brokers()));
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         UUID topic = world.metadata.image().topic("t").orElseThrow().id();
         world.hosted.add(
                 new PartitionKey(topic, 0), new Busy(world.hosted.find("t", 0).orElseThrow(), turn));

@@ -6,7 +6,6 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.broker.coordinator.TopicMark;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
 import io.gokafka.fuzz.StateFuzz;
 import java.util.List;
@@ -44,7 +43,7 @@ class TransactionsFuzzTest {
             ProducerCodec.removal("gone"));
 
     private static TransactionsState empty() {
-        return new TransactionsState(() -> FeatureLevel.NEWEST);
+        return new TransactionsState();
     }
 
     @Test

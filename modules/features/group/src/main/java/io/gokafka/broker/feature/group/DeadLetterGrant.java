@@ -11,14 +11,13 @@ import io.gokafka.api.security.Right;
 import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.security.access.Authorizer;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps a group's dead letters from giving a user a right that the ACLs do not give. Runs on the broker that the user has asked. */
-record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
+record DeadLetterGrant(Authorizer authorizer) {
     private static final String REQUEST = "AlterGroupConfig";
     private static final String WORK = "dead letters";
 
@@ -95,7 +94,6 @@ record DeadLetterGrant(Authorizer authorizer, FeatureLevel level) {
         if (authorizer.hasAll(client)) {
             return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.DELETE, Optional.empty());
         }
-        level.require(FeatureLevel.BROKER_CONFIGS, "dead-letter settings from users other than super users");
         DeadLetterOwner owner = new DeadLetterOwner(
                 client.session().user(), client.remote(), client.session().isByCertificate());
         return new Change(DeadLetterOwner.keyOf(setting), AlterTopicConfig.Operation.SET, Optional.of(owner.text()));

@@ -24,7 +24,6 @@ import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.MetadataBarrier;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.security.access.Authorizer;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.Arrays;
 import java.util.List;
@@ -78,7 +77,6 @@ final class GroupConfigHandlers {
                                 .map(_ -> setting.usual(times)),
                         setting.usual(ConsumerTimes.defaults())));
         Stream<DescribeConfig.Entry> ofShares = Arrays.stream(ShareGroupSetting.values())
-                .filter(setting -> metadata.image().level().includes(setting.needs()))
                 .map(setting -> ConfigDescription.entry(
                         setting.key(),
                         setting.type(),
@@ -98,7 +96,6 @@ final class GroupConfigHandlers {
 
     private AlterGroupConfig.Result alter(AlterGroupConfig request, RequestContext context)
             throws InterruptedException {
-        metadata.image().level().require(FeatureLevel.GROUP_CONFIGS, "consumer group settings");
         boolean isPassedOn = leader.isBroker(context);
         if (OrderingChanges.isStep(request)) {
             if (!isPassedOn) {
@@ -107,8 +104,7 @@ final class GroupConfigHandlers {
             }
             return ordering.runStep(request, context);
         }
-        AlterGroupConfig owned = new DeadLetterGrant(
-                        authorizer, metadata.image().level())
+        AlterGroupConfig owned = new DeadLetterGrant(authorizer)
                 .withOwner(
                         inMillis(request),
                         metadata.image().groupConfigs().getOrDefault(request.group(), Map.of()),
@@ -144,10 +140,6 @@ final class GroupConfigHandlers {
 
     private void store(AlterGroupConfig request, RequestContext context) throws InterruptedException {
         var _ = leader.apply(
-                request,
-                () -> metadata.alterConfig(
-                        request,
-                        new GroupConfigRules(times, share, metadata.image().level(), false)),
-                context);
+                request, () -> metadata.alterConfig(request, new GroupConfigRules(times, share, false)), context);
     }
 }

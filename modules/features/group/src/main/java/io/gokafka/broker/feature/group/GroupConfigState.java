@@ -78,8 +78,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
 
     @Override
     public ImportReport importFrom(String group, GroupConfigs state, ImportTerms terms) throws InterruptedException {
-        GroupConfigRules rules =
-                new GroupConfigRules(times, share, cluster.image().level(), false);
+        GroupConfigRules rules = new GroupConfigRules(times, share, false);
         List<Finding> findings = new ArrayList<>();
         Map<String, Value> here = values(stored(group));
         Map<String, Value> there = values(state.settings());

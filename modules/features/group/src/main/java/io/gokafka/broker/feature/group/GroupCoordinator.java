@@ -116,7 +116,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         this.partition = transactions.partition();
         this.operations = operations;
         this.clock = clock;
-        Topics topics = new Topics(view, transactions.level(), rights);
+        Topics topics = new Topics(view, rights);
         HeartbeatTimes heartbeats = new HeartbeatTimes(overrides, settings);
         this.classic = new ClassicCoordinator(operations, settings, clock, timeouts);
         this.writer = new GroupWriter(
@@ -144,7 +144,6 @@ public final class GroupCoordinator implements Coordinator.Transactional {
                 writer,
                 new ShareDecisions(topics, settings.share().maxMembers(), clock),
                 group -> settings.share().configOf(overrides.configsOf(group)),
-                transactions.level(),
                 clock,
                 timeouts);
     }

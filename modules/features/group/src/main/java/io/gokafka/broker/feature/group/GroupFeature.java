@@ -136,7 +136,7 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
         ClusterCaller cluster = kernel.caller();
         PortableStates.of(context)
                 .add(new OffsetState(
-                        cluster, coordinators, PortableStates.of(context).gate(), recovered, budget, clock.wall()));
+                        cluster, coordinators, PortableStates.of(context).gate(), recovered, budget));
         PortableStates.of(context)
                 .add(new GroupConfigState(
                         cluster, ordering, ConsumerTimes.from(settings), ShareSettings.from(settings)));

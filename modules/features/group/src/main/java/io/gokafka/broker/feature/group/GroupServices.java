@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param overrides the settings of single groups
  * @param topics the cluster's topics
  * @param clock the time
- * @param level what may be written into the log of groups
+ * @param level the cluster's feature level
  * @param transactions asks the coordinators of transactions
  * @param timeouts logs and counts the members that time out
  * @param rights decides which topics a member's pattern matches
@@ -44,7 +44,7 @@ public record GroupServices(
                 TopicNames.CONSUMER_OFFSETS,
                 GroupCoordinator.class,
                 clock.wall(),
-                () -> new GroupsState(level, budget),
+                () -> new GroupsState(budget),
                 context -> new GroupCoordinator(
                         context.operations(),
                         topics,

@@ -209,7 +209,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         } else {
             checks.checkCommit(group, Optional.empty(), wanted.partitions());
         }
-        boolean isRestored = source != OffsetImport.Source.LINK && level.get().includes(FeatureLevel.RESTORED_OFFSETS);
+        boolean isRestored = source != OffsetImport.Source.LINK;
         OffsetImport allowed = overrides ? wanted : wanted.allowedBy(export(group));
         List<GroupRecord> changes = new ArrayList<>();
         allowed.put().forEach((partition, offset) -> {

@@ -23,7 +23,6 @@ import io.gokafka.broker.feature.contract.GroupOffsets;
 import io.gokafka.broker.feature.contract.Restores;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.security.access.Caller;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportGate;
@@ -31,7 +30,6 @@ import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
 import io.gokafka.broker.transfer.StateLayout;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +49,6 @@ final class OffsetState implements PortableState<GroupOffsets> {
     private final ClusterCaller cluster;
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private final ImportGate gate;
-    private final UnmarkedOffsets unmarked;
     private final RecoveredOffsets recovered;
     private final StateBudget budget;
 
@@ -60,14 +57,12 @@ final class OffsetState implements PortableState<GroupOffsets> {
             CoordinatorRuntime<GroupCoordinator> coordinators,
             ImportGate gate,
             RecoveredOffsets recovered,
-            StateBudget budget,
-            InstantSource clock) {
+            StateBudget budget) {
         this.budget = budget;
         this.recovered = recovered;
         this.cluster = cluster;
         this.coordinators = coordinators;
         this.gate = gate;
-        this.unmarked = new UnmarkedOffsets(cluster, clock);
     }
 
     @Override
@@ -148,10 +143,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
 
     @Override
     public ImportReport importFrom(String group, GroupOffsets there, ImportTerms terms) throws InterruptedException {
-        boolean hasMarks = cluster.image().level().includes(FeatureLevel.STANDBY);
-        GroupOffsets here = hasMarks
-                ? stored(group).ofTopicsIn(cluster.image())
-                : unmarked.read(group, terms.topicIds(there.offsets().keySet()));
+        GroupOffsets here = stored(group).ofTopicsIn(cluster.image());
         OffsetImport wanted = OffsetImport.towards(there, here, terms);
         if (!terms.isDryRun()
                 && Restores.isOverClients(
@@ -171,10 +163,10 @@ final class OffsetState implements PortableState<GroupOffsets> {
                     "Group offsets differ",
                     group,
                     differing.stream().filter(isKept.negate())));
-        } else if (!write(group, changes, terms, hasMarks)) {
+        } else if (!write(group, changes, terms)) {
             // The members are waiting for the offsets that are missing; see SourcePositions.
             OffsetImport missing = changes.missingIn(here);
-            Set<TopicPartition> added = write(group, missing, terms, hasMarks) ? missing.partitions() : Set.of();
+            Set<TopicPartition> added = write(group, missing, terms) ? missing.partitions() : Set.of();
             findings.addAll(busy(group, changes.visibleChanges(here).filter(partition -> !added.contains(partition))));
         }
         return new ImportReport(wanted.put().size(), findings, changes.heapBytes(group, here));
@@ -190,7 +182,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
      * last check finds a commit from between the import and the removal.
      */
     private ImportReport override(String group, OffsetImport wanted, ImportTerms terms) throws InterruptedException {
-        for (int attempt = 0; attempt < OVERRIDE_ATTEMPTS && write(group, wanted, terms, true); attempt++) {
+        for (int attempt = 0; attempt < OVERRIDE_ATTEMPTS && write(group, wanted, terms); attempt++) {
             List<LeaveGroup.Member> members = membersToRemove(group).stream()
                     .map(member -> new LeaveGroup.Member(member.id(), Optional.empty(), terms.importer()))
                     .toList();
@@ -212,28 +204,21 @@ final class OffsetState implements PortableState<GroupOffsets> {
 
     /**
      * The members of a consumer group stay, because their coordinator revokes the replaced topic. After a removal, Java's consumer would commit its old
-     * position without an epoch, and the empty group would accept that commit. Earlier versions assign a topic before its offsets are imported.
+     * position without an epoch, and the empty group would accept that commit.
      */
     private List<DescribeGroup.Member> membersToRemove(String group) throws InterruptedException {
         DescribeGroup.Result described = cluster.askCoordinator(group, new DescribeGroup(group));
-        return described.type() == GroupType.CONSUMER && cluster.image().level().includes(FeatureLevel.JGROUPS_RAFT)
-                ? List.of()
-                : described.members();
+        return described.type() == GroupType.CONSUMER ? List.of() : described.members();
     }
 
     /** False when the group has members here. */
-    private boolean write(String group, OffsetImport changes, ImportTerms terms, boolean hasMarks)
-            throws InterruptedException {
+    private boolean write(String group, OffsetImport changes, ImportTerms terms) throws InterruptedException {
         try {
             for (OffsetImport piece : changes.pieces(group)) {
-                if (hasMarks) {
-                    byte[] data = encode(piece.put(), piece.removed()).toBytes();
-                    List<UUID> topics = terms.topicIds(piece.partitions());
-                    var _ = cluster.askCoordinator(
-                            group, new ImportState(kind(), group, data, topics, terms.term(), terms.round()));
-                } else {
-                    unmarked.write(group, piece.put(), terms);
-                }
+                byte[] data = encode(piece.put(), piece.removed()).toBytes();
+                List<UUID> topics = terms.topicIds(piece.partitions());
+                var _ = cluster.askCoordinator(
+                        group, new ImportState(kind(), group, data, topics, terms.term(), terms.round()));
             }
             return true;
         } catch (RequestException e) {

@@ -102,8 +102,7 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
     }
 
     private AlterGroupConfig.Result store(AlterGroupConfig request, RequestContext caller) throws InterruptedException {
-        GroupConfigRules rules =
-                new GroupConfigRules(times, share, cluster.image().level(), true);
+        GroupConfigRules rules = new GroupConfigRules(times, share, true);
         return cluster.kernel()
                 .leader()
                 .apply(asStep(request, STORE), () -> cluster.kernel().metadata().alterConfig(request, rules), caller);

@@ -8,7 +8,6 @@ import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Keeps workers out of a share group while its ordering mode changes. From feature level 19 on, the fence is replicated, so it survives a
+ * Keeps workers out of a share group while its ordering mode changes. The fence is replicated, so it survives a
  * coordinator failover. The new coordinator cannot know when the old one finishes, so it lifts the fence after {@link #INHERITED_FOR}, or as soon as
  * a change has run through it. That happens after a graceful handover, because the broker that took the request retries it.
  *
@@ -34,7 +33,6 @@ final class OrderingFence {
 
     private final GroupWriter writer;
     private final CoordinatorClock clock;
-    private final Supplier<FeatureLevel> level;
 
     /** The number of changes that this coordinator is running, by group. */
     private final Map<String, Integer> running = new ConcurrentHashMap<>();
@@ -42,10 +40,9 @@ final class OrderingFence {
     /** When to lift the stored fences that no running change owns. */
     private final Map<String, Long> deadlines = new ConcurrentHashMap<>();
 
-    OrderingFence(GroupWriter writer, CoordinatorClock clock, Supplier<FeatureLevel> level) {
+    OrderingFence(GroupWriter writer, CoordinatorClock clock) {
         this.writer = writer;
         this.clock = clock;
-        this.level = level;
     }
 
     boolean isUp(GroupsState state, String name) {
@@ -60,13 +57,12 @@ final class OrderingFence {
      */
     <T> CompletableFuture<T> around(
             String name, Consumer<Group> checkNoWorkers, Supplier<CompletableFuture<T>> change) {
-        boolean isStored = level.get().includes(FeatureLevel.RESTORED_OFFSETS);
-        long holdsUntil = clock.deadline(isStored ? INHERITED_FOR : Duration.ZERO);
+        long holdsUntil = clock.deadline(INHERITED_FOR);
         running.merge(name, 1, Integer::sum);
         CompletableFuture<T> changed = decide(name, state -> {
                     checkNoWorkers.accept(state.group(name));
                     deadlines.remove(name);
-                    return isStored ? List.of(new GroupRecord.Fence(name, true)) : List.of();
+                    return List.of(new GroupRecord.Fence(name, true));
                 })
                 .thenCompose(_ -> change.get())
                 .thenCompose(done -> confirm(name, checkNoWorkers, holdsUntil).thenApply(_ -> done));

@@ -15,7 +15,6 @@ import io.gokafka.broker.feature.group.state.GroupRecord;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
 import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +41,6 @@ final class ShareMembership {
     private final GroupWriter writer;
     private final ShareDecisions decisions;
     private final Function<String, ShareGroupConfig> configs;
-    private final Supplier<FeatureLevel> level;
     private final CoordinatorClock clock;
     private final MemberTimeouts timeouts;
     private final OrderingFence fence;
@@ -65,23 +63,20 @@ final class ShareMembership {
             GroupWriter writer,
             ShareDecisions decisions,
             Function<String, ShareGroupConfig> configs,
-            Supplier<FeatureLevel> level,
             CoordinatorClock clock,
             MemberTimeouts timeouts) {
         this.writer = writer;
         this.decisions = decisions;
         this.configs = configs;
-        this.level = level;
         this.clock = clock;
         this.timeouts = timeouts;
-        this.fence = new OrderingFence(writer, clock, level);
+        this.fence = new OrderingFence(writer, clock);
         this.expiry = new LeaderTask(writer.operations(), this::expireAll, ShareMembership::report);
         this.expiryDue = clock.deadline(Duration.ZERO);
     }
 
     CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(
             ShareGroupHeartbeat request, RequestContext caller, Runnable beforeCreation) {
-        level.get().require(FeatureLevel.QUEUES, "share groups");
         Limits.check(request);
         ShareGroupConfig config = configs.apply(request.group());
         MemberKey key = new MemberKey(request.group(), request.memberId());
@@ -156,7 +151,6 @@ final class ShareMembership {
 
     /** Creates a missing group within the limits that hold for a join. */
     CompletableFuture<Void> create(String name, RequestContext caller, Runnable beforeCreation) {
-        level.get().require(FeatureLevel.QUEUES, "share groups");
         Limits.checkGroup(name);
         return writer.askedBy(caller)
                 .decide(name, group -> {
@@ -171,7 +165,6 @@ final class ShareMembership {
 
     /** Runs an operation on a group without members, and refuses new members until the operation has ended. */
     <T> CompletableFuture<T> whileEmpty(String name, boolean create, Supplier<CompletableFuture<T>> operation) {
-        level.get().require(FeatureLevel.QUEUES, "share groups");
         Limits.checkGroup(name);
         closed.merge(name, 1, Integer::sum);
         return writer.decide(name, group -> create && !group.isShare() ? creation(group) : checkEmpty(group))

@@ -11,7 +11,6 @@ import io.gokafka.broker.feature.group.CommitsInFlight.Commit;
 import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.feature.group.state.Outcome;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateOperations;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,6 @@ final class TransactionalCommits {
      */
     CompletableFuture<CommitOffsets.Result> commit(
             CommitOffsets request, CommitOffsets.InTransaction in, RequestContext caller) {
-        transactions.level().get().require(FeatureLevel.TRANSACTIONS, "transactional offset commits");
         return commit(request, in, caller, QUESTIONS);
     }
 

@@ -1,8 +1,6 @@
 package io.gokafka.broker.feature.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterTopicConfig;
@@ -13,24 +11,14 @@ import io.gokafka.api.request.DescribeConfig.Entry;
 import io.gokafka.api.request.DescribeConfig.Fallback;
 import io.gokafka.api.request.DescribeConfig.Resource;
 import io.gokafka.api.request.DescribeConfig.Source;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.ListConfiguredGroups;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.fake.BrokerWorld;
-import io.gokafka.broker.feature.contract.GroupConfigs;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.state.FeatureLevel;
-import io.gokafka.broker.transfer.Finding;
-import io.gokafka.broker.transfer.ImportReport;
-import io.gokafka.broker.transfer.ImportTerms;
-import io.gokafka.broker.transfer.Marks;
-import io.gokafka.broker.transfer.PortableStates;
 import io.gokafka.tck.consensus.Await;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +51,7 @@ final class GroupConfigHandlersTest {
     @Test
     void aGroupsSettingsAreChangedToldAndTakenBack() {
         Await.result(world.metadata.raiseLevel(
-                FeatureLevel.GROUP_CONFIGS, world.metadata.image().brokers()));
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         Await.result(world.send(alter(Operation.SET, Optional.of("50000"))));
         assertEquals(Optional.of("50000"), session().value());
         assertEquals(Source.GROUP, session().source());
@@ -78,18 +66,12 @@ final class GroupConfigHandlersTest {
     }
 
     @Test
-    void settingsOfShareGroupsNeedTheirLevel() {
+    void aShareGroupsSettingIsStored() {
         Change earliest = new Change("share.auto.offset.reset", Operation.SET, Optional.of("earliest"));
         AlterGroupConfig request = new AlterGroupConfig("workers", List.of(earliest), false, false);
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.SCHEMAS, world.metadata.image().brokers()));
-        assertEquals(
-                ErrorCode.UNSUPPORTED,
-                assertInstanceOf(RequestException.class, Await.failure(world.send(request)))
-                        .code());
 
         Await.result(world.metadata.raiseLevel(
-                FeatureLevel.QUEUES, world.metadata.image().brokers()));
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         Await.result(world.send(request));
         assertEquals(
                 new ShareGroupConfig.OffsetReset.Earliest(),
@@ -99,33 +81,9 @@ final class GroupConfigHandlersTest {
     }
 
     @Test
-    void aClusterWithOldBrokersRefusesTheOrderingAndAnImportReportsTheLoss() throws InterruptedException {
-        Await.result(world.metadata.raiseLevel(
-                FeatureLevel.used(17), world.metadata.image().brokers()));
-        Change ordered = new Change("share.ordering.mode", Operation.SET, Optional.of("key"));
-
-        Throwable refusal = Await.failure(world.send(new AlterGroupConfig("workers", List.of(ordered), false, false)));
-        assertTrue(refusal.toString().contains("key-ordered queues require feature level 18"), refusal::toString);
-        assertEquals(List.of(), configured());
-
-        ImportReport report = PortableStates.of(world.features)
-                .find(GroupConfigs.class)
-                .orElseThrow()
-                .importFrom(
-                        "workers",
-                        new GroupConfigs(Map.of(ordered.name(), "key", SESSION, "50000")),
-                        new ImportTerms("link old", Map.of(), _ -> true, Set.of(), Marks.NONE, false, 1, 1, false));
-        assertEquals(
-                List.of(Finding.Kind.MISSING),
-                report.findings().stream().map(Finding::kind).toList());
-        assertEquals(
-                Map.of(SESSION, "50000"), world.metadata.image().groupConfigs().get("workers"));
-    }
-
-    @Test
     void onlyATopicWithThePrefixAndTheSettingTakesDeadLetters() {
         Await.result(world.metadata.raiseLevel(
-                FeatureLevel.QUEUES, world.metadata.image().brokers()));
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         List.of("dlq.closed", "dlq.open", "open").forEach(topic -> world.createTopic(topic, 1));
         Change enable = new Change(ShareSettings.TAKES_DEAD_LETTERS, Operation.SET, Optional.of("true"));
         List.of("dlq.open", "open")
@@ -137,14 +95,5 @@ final class GroupConfigHandlersTest {
                                 .deadLetterProblem(world.metadata.image(), topic)
                                 .isEmpty())
                         .toList());
-    }
-
-    @Test
-    void nothingIsChangedWhileABrokerIsOfAnEarlierVersion() {
-        RequestException refused = assertInstanceOf(
-                RequestException.class, Await.failure(world.send(alter(Operation.SET, Optional.of("50000")))));
-        assertEquals(ErrorCode.UNSUPPORTED, refused.code());
-        assertTrue(String.valueOf(refused.getMessage()).contains("upgrade all brokers"), refused.getMessage());
-        assertEquals(List.of(), configured());
     }
 }

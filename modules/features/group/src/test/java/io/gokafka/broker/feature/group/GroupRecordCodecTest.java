@@ -22,7 +22,6 @@ import io.gokafka.broker.feature.group.state.PendingOffset;
 import io.gokafka.broker.feature.group.state.ShareMember;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.state.Subscription;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
 import java.time.Duration;
 import java.util.Arrays;
@@ -110,16 +109,9 @@ final class GroupRecordCodecTest {
                 new GroupRecord.ShareMembership("g", "m", Optional.empty()));
     }
 
-    @ParameterizedTest
-    @MethodSource("ofShareGroups")
-    void recordsOfShareGroupsNeedTheirLevel(GroupRecord change) {
-        assertEquals(FeatureLevel.QUEUES, GroupRecordCodec.encode(change).needs());
-    }
-
     @Test
-    void aFenceNeedsItsLevelAndSurvivesASnapshot() {
+    void aFenceSurvivesASnapshot() {
         StateRecord raised = GroupRecordCodec.encode(new GroupRecord.Fence("g", true));
-        assertEquals(FeatureLevel.RESTORED_OFFSETS, raised.needs());
         GroupsState state = new GroupsState();
         state.restore(new ByteWriter()
                 .number(1)
@@ -179,22 +171,9 @@ final class GroupRecordCodecTest {
         GroupRecord change = new GroupRecord.Offset("g", new TopicPartition("t", 1), Optional.of(stored));
         StateRecord bytes = GroupRecordCodec.encode(change);
         assertEquals(change, GroupRecordCodec.decode(bytes.key(), bytes.value()));
-        assertEquals(FeatureLevel.RESTORED_OFFSETS, bytes.needs());
 
         byte[] withReaders = HexFormat.of().parseHex("0a8001026e06012000000000000000010000000000000002d00f02020306");
         assertEquals(change, GroupRecordCodec.decode(bytes.key(), withReaders));
-    }
-
-    @Test
-    void whatTransactionsAddIsWrittenOnceAllBrokersCanReadIt() {
-        for (GroupRecord change : changes()) {
-            boolean hasIds = change instanceof GroupRecord.Header(var _, var header)
-                    && header.filter(each -> !each.topics().isEmpty()).isPresent();
-            boolean isNew = change instanceof GroupRecord.Pending || change instanceof GroupRecord.End;
-            assertEquals(
-                    isNew ? FeatureLevel.TRANSACTIONS : hasIds ? FeatureLevel.BROKER_CONFIGS : FeatureLevel.BASE,
-                    GroupRecordCodec.encode(change).needs());
-        }
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.feature.group.state.GroupsState;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateOperations;
 import io.gokafka.broker.state.StateRecord;
 import java.util.ArrayList;
@@ -79,7 +78,7 @@ final class InMemoryOperations implements StateOperations<GroupsState> {
 
     /** Another replica takes over, whose broker has this budget. */
     void failOver(StateBudget budget) {
-        state = new GroupsState(() -> FeatureLevel.BASE, budget);
+        state = new GroupsState(budget);
         log.forEach(state::replay);
     }
 

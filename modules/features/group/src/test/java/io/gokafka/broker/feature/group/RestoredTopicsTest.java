@@ -11,7 +11,6 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.GroupHeartbeat;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.tck.consensus.Await;
 import java.time.Duration;
 import java.util.List;
@@ -136,14 +135,6 @@ final class RestoredTopicsTest {
         assertRejected(commitAfterLeaving(ZERO));
         result(world.commit(Optional.empty(), ZERO, RESTORED + 1));
         result(commitAfterLeaving(ZERO));
-    }
-
-    @Test
-    void belowItsFeatureLevelTheMarkIsNotWritten() {
-        leaveAfterTheRestore();
-        world.level = FeatureLevel.JGROUPS_RAFT;
-        importInto("restored", OffsetImport.Source.RESTORE);
-        result(commitAfterLeaving(new TopicPartition("restored", 0)));
     }
 
     @Test

@@ -23,7 +23,6 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.ShareGroupHeartbeat;
 import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -140,14 +139,12 @@ final class ShareMembershipTest {
     }
 
     @Test
-    void badRequestsAFullGroupAndALowLevelAreRefused() {
+    void badRequestsAndAFullGroupAreRefused() {
         failure(ErrorCode.INVALID_REQUEST, send("a", ShareGroupHeartbeat.JOIN));
         failure(ErrorCode.INVALID_REQUEST, send("", ShareGroupHeartbeat.JOIN, "jobs"));
         failure(ErrorCode.INVALID_REQUEST, send("a", -2));
         List.of("a", "b", "c", "a").forEach(this::join);
         failure(ErrorCode.GROUP_FULL, send("d", ShareGroupHeartbeat.JOIN, "jobs"));
-        world.level = FeatureLevel.SCHEMAS;
-        failure(ErrorCode.UNSUPPORTED, send("a", ShareGroupHeartbeat.JOIN, "jobs"));
     }
 
     @Test
@@ -230,20 +227,6 @@ final class ShareMembershipTest {
                 world.coordinator().changeOrdering(GROUP, () -> CompletableFuture.failedFuture(invalid)));
 
         assertTrue(join("a").memberEpoch() > 0);
-    }
-
-    @Test
-    void belowItsFeatureLevelTheFenceIsNotStoredAndTheChangeReportsAnEarlyWorker() {
-        world.level = FeatureLevel.JGROUPS_RAFT;
-        CompletableFuture<String> change = new CompletableFuture<>();
-        var answer = world.coordinator().changeOrdering(GROUP, () -> change);
-        failure(ErrorCode.OVERLOADED, send("a", ShareGroupHeartbeat.JOIN, "jobs"));
-        world.failOver();
-        assertTrue(join("a").memberEpoch() > 0);
-
-        change.complete("done");
-
-        failure(ErrorCode.INDETERMINATE, answer);
     }
 
     private void failOverDuringAnOrderingChange() {

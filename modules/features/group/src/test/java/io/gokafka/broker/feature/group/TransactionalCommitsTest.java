@@ -21,7 +21,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.TransactionRef;
 import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.feature.group.config.GroupSettings;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -246,12 +245,6 @@ final class TransactionalCommitsTest {
                 ErrorCode.NOT_LEADER,
                 world.coordinator().endTransaction(new TransactionMarker(A, (short) 1, true, 1, 1)));
         failure(ErrorCode.NOT_COORDINATOR, commit(A, ZERO, 7));
-    }
-
-    @Test
-    void nothingIsStoredThatABrokerOfAnEarlierVersionCannotRead() {
-        world.level = FeatureLevel.GROUP_CONFIGS;
-        failure(ErrorCode.UNSUPPORTED, commit(A, ZERO, 7));
     }
 
     @Test

@@ -74,7 +74,7 @@ final class KnownTransactionsTest {
     void aTransactionWithAnOffsetIsOpen() {
         world.createTopic("t", 1);
         Await.result(world.metadata.raiseLevel(
-                FeatureLevel.TRANSACTIONS, world.metadata.image().brokers()));
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         ask(new FindTransactionCoordinator(ID));
         ask(new FindCoordinator(GROUP));
         init();

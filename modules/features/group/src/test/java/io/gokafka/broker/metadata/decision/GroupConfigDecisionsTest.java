@@ -29,7 +29,7 @@ final class GroupConfigDecisionsTest {
     private static final String SESSION = "consumer.session.timeout.ms";
     private static final String HEARTBEAT = "consumer.heartbeat.interval.ms";
 
-    private final ClusterState state = state(broker("a", 1), new LevelRaised(FeatureLevel.GROUP_CONFIGS));
+    private final ClusterState state = state(broker("a", 1), new LevelRaised(FeatureLevel.NEWEST));
 
     private static Change set(String name, String value) {
         return new Change(name, Operation.SET, Optional.of(value));
@@ -43,7 +43,7 @@ final class GroupConfigDecisionsTest {
         return GroupConfigDecisions.alter(
                 state,
                 new AlterGroupConfig(group, List.of(changes), false, false),
-                new GroupConfigRules(ConsumerTimes.defaults(), ShareSettings.defaults(), FeatureLevel.NEWEST, false),
+                new GroupConfigRules(ConsumerTimes.defaults(), ShareSettings.defaults(), false),
                 FairShare.NONE);
     }
 
@@ -73,15 +73,6 @@ final class GroupConfigDecisionsTest {
         assertEquals(expected, other.view().groupConfigs());
         other.restore(state(broker("a", 1)).image());
         assertEquals(Map.of(), other.view().groupConfigs());
-    }
-
-    @Test
-    void nothingIsWrittenBeforeAllBrokersKnowIt() {
-        ClusterState earlier = state(broker("a", 1), new LevelRaised(FeatureLevel.TOPIC_HINTS));
-        RequestException refused =
-                assertThrows(RequestException.class, () -> decide(earlier, "g", set(SESSION, "50000")));
-        assertEquals(ErrorCode.UNSUPPORTED, refused.code());
-        assertTrue(String.valueOf(refused.getMessage()).contains("upgrade all brokers"), refused.getMessage());
     }
 
     @Test

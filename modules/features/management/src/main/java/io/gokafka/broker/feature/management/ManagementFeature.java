@@ -194,9 +194,6 @@ public final class ManagementFeature implements BrokerFeature {
             Backend backend = backend(kernel, collector, clock, concerns, schemas);
             router.addBlocking(
                     CheckConsoleSession.KIND, (request, _) -> backend.visits().answer(request));
-            router.addBlocking(
-                    CheckConsoleSession.WITHOUT_GROUPS,
-                    (request, _) -> backend.visits().answer(request));
             context.addRoutes(new Site(settings, backend, metrics)::answer);
         }
 
@@ -221,9 +218,8 @@ public final class ManagementFeature implements BrokerFeature {
                     new Visits(
                             kernel.self(),
                             kernel.directory()::brokers,
-                            (broker, request) -> CheckConsoleSession.kindAt(
-                                            kernel.metadata().image().level())
-                                    .ask(request, call -> kernel.caller().ask(broker, call, SESSION_CHECK_TIMEOUT)),
+                            (broker, request) -> CheckConsoleSession.KIND.ask(
+                                    request, call -> kernel.caller().ask(broker, call, SESSION_CHECK_TIMEOUT)),
                             clock));
         }
     }

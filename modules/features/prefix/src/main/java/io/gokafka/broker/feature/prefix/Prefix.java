@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param bytesWhenFull what the topics stored when they reached their limit of bytes; 0 while they have room
  */
 record Prefix(String name, Map<PrefixLimit, Long> limits, long bytesWhenFull) implements ClusterRecord.OfFeature {
-    static final MetadataPart.Kind KIND = new MetadataPart.Kind(72, 1, FeatureLevel.JGROUPS_RAFT);
+    static final MetadataPart.Kind KIND = new MetadataPart.Kind(72, 1, FeatureLevel.BASE);
 
     Prefix {
         limits = Collections.unmodifiableMap(new TreeMap<>(limits));

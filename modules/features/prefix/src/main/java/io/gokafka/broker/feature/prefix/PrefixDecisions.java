@@ -19,14 +19,9 @@ final class PrefixDecisions {
     private PrefixDecisions() {}
 
     static List<ClusterRecord> alter(ClusterImage image, AlterPrefixLimits request) {
-        requireLevel(image);
         Prefixes prefixes = Prefixes.of(image);
         Prefix after = altered(prefixes, request);
         return request.validateOnly() || after.equals(prefixes.get(request.prefix())) ? List.of() : List.of(after);
-    }
-
-    static void requireLevel(ClusterImage image) {
-        image.level().require(Prefix.KIND.needs(), "prefix limits");
     }
 
     /** The request's prefix after the change. Throws {@code INVALID_REQUEST}. */

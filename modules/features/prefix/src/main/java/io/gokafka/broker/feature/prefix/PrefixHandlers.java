@@ -38,7 +38,6 @@ record PrefixHandlers(Kernel kernel, PrefixReport report) {
     private AlterPrefixLimits.Result alter(AlterPrefixLimits request, RequestContext client)
             throws InterruptedException {
         MetadataAccess metadata = kernel.metadata();
-        PrefixDecisions.requireLevel(metadata.image()); // a leader of an earlier version could not name the remedy
         return kernel.barrier()
                 .change(
                         request,

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.AlterPrefixLimits;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -77,14 +76,6 @@ final class PrefixesTest {
 
         assertThrows(RequestException.class, () -> PrefixDecisions.altered(most, bytes("new", 1)));
         assertEquals(1, PrefixDecisions.altered(most, bytes("p0", 1)).limit(MAX_BYTES));
-    }
-
-    @Test
-    void limitsWaitForTheFeatureLevel() {
-        assertEquals(
-                ErrorCode.UNSUPPORTED,
-                assertThrows(RequestException.class, () -> PrefixDecisions.alter(ClusterImage.EMPTY, bytes("a", 1)))
-                        .code());
     }
 
     private List<ClusterRecord> round(Prefixes prefixes, int partition, long bytes) {

@@ -9,7 +9,6 @@ import io.gokafka.broker.feature.contract.SchemaDirectory;
 import io.gokafka.broker.feature.schema.decision.Queries;
 import io.gokafka.broker.feature.schema.state.StoredSchema;
 import io.gokafka.broker.hosting.LocalPartitions;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,9 +74,6 @@ final class KnownSchemas implements SchemaDirectory {
         Optional<DescribeSchema.Result> found = request.detail() == DescribeSchema.Detail.CONFIRMED_VERSIONS
                 ? confirm(request.key(), context)
                 : confirmOrRecall(request.key(), context);
-        if (found.isEmpty() && request.guid().isPresent()) { // a leader of an earlier version finds no GUID
-            leader.requireNow(FeatureLevel.STANDBY, "schema lookups by GUID");
-        }
         return trimmed(found.orElseThrow(() -> Queries.unknown(request.key())), request);
     }
 

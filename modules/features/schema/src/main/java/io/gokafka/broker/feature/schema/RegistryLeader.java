@@ -13,7 +13,6 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +35,6 @@ final class RegistryLeader {
 
     /** A leader that is cut off from this broker is not waited for much longer than it takes to elect another. */
     private static final Duration ONE_TRY = Duration.ofSeconds(7);
-
-    /** A new or upgraded cluster raises its feature level a moment after its last broker has started. */
-    private static final Duration LEVEL_WAIT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -81,21 +77,6 @@ final class RegistryLeader {
         }
     }
 
-    /**
-     * Refuses what a leader of an earlier version would drop in silence.
-     *
-     * @param what in the plural
-     */
-    void require(FeatureLevel level, String what) throws InterruptedException {
-        metadata.await(image -> image.level().includes(level), LEVEL_WAIT);
-        requireNow(level, what);
-    }
-
-    /** As {@link #require}, without waiting for a level that is about to be raised. */
-    void requireNow(FeatureLevel level, String what) {
-        metadata.image().level().require(level, what);
-    }
-
     private <R extends Response> R attempt(Request<R> request, boolean mayPassOn, Action<R> action)
             throws InterruptedException {
         Optional<ClusterImage.Topic> topic = metadata.image().topic(SchemasState.TOPIC);
@@ -116,14 +97,7 @@ final class RegistryLeader {
         if (!mayPassOn) {
             throw noLeader();
         }
-        try {
-            return kernel.caller().ask(leader, request, ONE_TRY);
-        } catch (RequestException e) {
-            if (e.code() == ErrorCode.UNSUPPORTED) { // a leader of an earlier version does not say what to do
-                metadata.image().level().require(FeatureLevel.SCHEMAS, PURPOSE);
-            }
-            throw e;
-        }
+        return kernel.caller().ask(leader, request, ONE_TRY);
     }
 
     /** A second deletion would fail, or hit another version. Every other request can be repeated when its outcome is unknown. */
@@ -153,7 +127,7 @@ final class RegistryLeader {
                 return List.of();
             });
             var _ = RegistryPartition.await(confirmed, ErrorCode.TIMEOUT);
-            return query.apply(new SchemasState(() -> metadata.image().level()));
+            return query.apply(new SchemasState());
         }
 
         @Override
@@ -162,7 +136,6 @@ final class RegistryLeader {
             if (decision.records().isEmpty()) {
                 return decision.answer();
             }
-            metadata.await(image -> image.level().includes(FeatureLevel.SCHEMAS), LEVEL_WAIT);
             kernel.topicCreation().ensureInternal(SchemasState.TOPIC, RequestContext.LOCAL);
             throw noLeader(); // the next try finds the topic's leader, which decides again
         }

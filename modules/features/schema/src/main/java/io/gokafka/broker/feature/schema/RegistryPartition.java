@@ -6,16 +6,15 @@ import io.gokafka.api.request.DescribeSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.schema.SchemaKey;
+import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.ReplicaStore;
+import io.gokafka.api.storage.Storage;
 import io.gokafka.broker.feature.schema.state.SchemasState;
-import io.gokafka.broker.hosting.InternalTopic;
 import io.gokafka.broker.hosting.LocalPartitions;
-import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.StateMachine;
 import io.gokafka.broker.topic.TopicConfig;
@@ -27,7 +26,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * This broker's replica of {@code __schemas}, with the state machine that replays it.
@@ -42,13 +40,12 @@ final class RegistryPartition implements HostedPartition, Registry {
 
     private final TopicPartition name;
     private final Replica replica;
-    private final SchemasState state;
+    private final SchemasState state = new SchemasState();
     private final StateMachine<SchemasState> machine;
     private final PartitionReader reader;
     private volatile SchemasState.Stats stats = new SchemasState.Stats(0, 0, 0, 0);
 
-    private RegistryPartition(TopicPartition name, Replica replica, Supplier<FeatureLevel> level) {
-        this.state = new SchemasState(level);
+    private RegistryPartition(TopicPartition name, Replica replica) {
         this.name = name;
         this.replica = replica;
         this.machine =
@@ -60,17 +57,11 @@ final class RegistryPartition implements HostedPartition, Registry {
         replica.addListener(machine);
     }
 
-    /** Opens partitions whose records keep to the cluster's feature level. */
-    static InternalTopic.Opener opener(MetadataAccess metadata) {
-        return (name, id, storage, config) ->
-                open(name, id, storage.open(id, config), () -> metadata.image().level());
-    }
-
     /** Restores the state from its snapshot. Blocks. Leaves the store closed when it throws. */
-    private static RegistryPartition open(
-            TopicPartition name, LogId id, ReplicaStore store, Supplier<FeatureLevel> level) {
+    static RegistryPartition open(TopicPartition name, LogId id, Storage storage, LogConfig config) {
+        ReplicaStore store = storage.open(id, config);
         try {
-            return new RegistryPartition(name, Replica.create(id, store), level);
+            return new RegistryPartition(name, Replica.create(id, store));
         } catch (RuntimeException e) {
             store.close(); // so that a damaged store can be set aside
             throw e;

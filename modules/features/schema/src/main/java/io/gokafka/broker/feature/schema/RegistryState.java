@@ -15,7 +15,6 @@ import io.gokafka.broker.feature.schema.state.SchemaRecord;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
 import io.gokafka.broker.transfer.PortableState;
@@ -56,8 +55,6 @@ final class RegistryState implements PortableState<RegistryContent> {
 
     @Override
     public byte[] export(String part, RequestContext reader) throws InterruptedException {
-        // A leader of an earlier version does not know the request.
-        leader.requireNow(FeatureLevel.STANDBY, "schema exports");
         return export.export(part, reader);
     }
 

@@ -97,11 +97,7 @@ public final class SchemaFeature implements BrokerFeature {
             KnownSchemas known = new KnownSchemas(kernel.hosted(), leader, System::nanoTime);
 
             context.addInternalTopic(new InternalTopic(
-                    SchemasState.TOPIC,
-                    RegistryLeader.PURPOSE,
-                    1,
-                    FeatureLevel.SCHEMAS,
-                    RegistryPartition.opener(kernel.metadata())));
+                    SchemasState.TOPIC, RegistryLeader.PURPOSE, 1, FeatureLevel.BASE, RegistryPartition::open));
             new SchemaHandlers(context.requests(), leader, registrar, known).addAll();
             PortableStates.of(context).add(new RegistryState(kernel.caller(), leader, registrar));
             context.provide(SchemaDirectory.class, known);

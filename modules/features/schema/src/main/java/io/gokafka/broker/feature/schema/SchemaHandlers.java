@@ -16,7 +16,6 @@ import io.gokafka.api.request.RegisterSchema;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Response;
-import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.broker.feature.schema.decision.Deletions;
 import io.gokafka.broker.feature.schema.decision.Queries;
 import io.gokafka.broker.feature.schema.decision.SettingsDecisions;
@@ -24,28 +23,21 @@ import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.request.BlockingHandler;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /** Says for each request of the registry what its leader does. */
 record SchemaHandlers(RequestRouter router, RegistryLeader leader, Registrar registrar, KnownSchemas known) {
     void addAll() {
-        router.addBlocking(RegisterSchema.class, (r, client) -> {
-            checkLevel(r.schema());
-            if (r.id() != 0 && r.guid().isPresent()) {
-                leader.require(FeatureLevel.STANDBY, "imported schema GUIDs");
-            }
-            return leader.apply(r, client, registry -> registrar.register(r, registry, client));
-        });
-        router.addBlocking(FindSchemaVersion.class, (r, client) -> {
-            checkLevel(r.schema());
-            return leader.apply(r, client, registry -> registrar.find(r, registry, client));
-        });
-        router.addBlocking(CheckSchema.class, (r, client) -> {
-            checkLevel(r.schema());
-            return leader.apply(r, client, registry -> registrar.check(r, registry, client));
-        });
+        router.addBlocking(
+                RegisterSchema.class,
+                (r, client) -> leader.apply(r, client, registry -> registrar.register(r, registry, client)));
+        router.addBlocking(
+                FindSchemaVersion.class,
+                (r, client) -> leader.apply(r, client, registry -> registrar.find(r, registry, client)));
+        router.addBlocking(
+                CheckSchema.class,
+                (r, client) -> leader.apply(r, client, registry -> registrar.check(r, registry, client)));
         addLookUpById();
         addQuestion(DescribeSchemaVersion.class, Queries::version);
         addQuestion(ListSchemaVersions.class, Queries::versions);
@@ -56,12 +48,6 @@ record SchemaHandlers(RequestRouter router, RegistryLeader leader, Registrar reg
         addChange(AlterSchemaMode.class, (state, r) -> SettingsDecisions.alter(state, r, registrar.capacity()));
         addDeletion(DeleteSubject.class, Deletions::delete);
         addDeletion(DeleteSchemaVersion.class, Deletions::delete);
-    }
-
-    private void checkLevel(SchemaDefinition schema) throws InterruptedException {
-        if (!schema.metadata().isEmpty()) {
-            leader.require(FeatureLevel.STANDBY, "schemas with metadata");
-        }
     }
 
     /** A known id or GUID takes no thread. */

@@ -18,7 +18,6 @@ import io.gokafka.api.request.SchemaVersion;
 import io.gokafka.api.schema.SchemaKey;
 import io.gokafka.broker.feature.schema.decision.Capacity;
 import io.gokafka.broker.limit.FairShare;
-import io.gokafka.broker.state.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -53,15 +52,11 @@ final class GuidsAndMetadataTest {
     }
 
     @Test
-    void belowTheLevelASchemaHasADerivedGuidAndNothingNewIsStored() {
-        registry.level = FeatureLevel.BROKER_CONFIGS;
+    void aSchemaWithoutMetadataHasADerivedGuidThatIsNotStored() {
         SchemaVersion version = registry.register("s", ORDER);
 
         assertEquals(Optional.of(ORDER.derivedGuid(List.of())), version.guid());
         assertEquals(List.of(version), byGuid(version.guid().orElseThrow()).versions());
-        refused(ErrorCode.UNSUPPORTED, () -> registry.register("t", ORDER.withMetadata(OWNER)));
-        refused(ErrorCode.UNSUPPORTED, () -> copy("u", avro("Other"), 9, GIVEN));
-        refused(ErrorCode.UNSUPPORTED, () -> copy("s", ORDER, version.id(), GIVEN));
         registry.register("gone", avro("Gone"));
         registry.purge("gone");
         assertFalse(new String(registry.state.image(), StandardCharsets.ISO_8859_1).contains("guid"));

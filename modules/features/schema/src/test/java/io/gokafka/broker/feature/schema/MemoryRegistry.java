@@ -29,7 +29,6 @@ import io.gokafka.broker.feature.schema.decision.SettingsDecisions;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.limit.FairShare;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -46,8 +45,7 @@ import java.util.stream.Stream;
 final class MemoryRegistry implements Registry, Requests {
     private final SchemaParser parser = new SchemaParser(SchemaFormats.onClassPath());
     private final Deque<Runnable> beforeDecisions = new ArrayDeque<>();
-    FeatureLevel level = FeatureLevel.NEWEST;
-    SchemasState state = new SchemasState(() -> level);
+    SchemasState state = new SchemasState();
     Capacity capacity = new Capacity(1 << 30, FairShare.NONE);
     int recoveries;
     LongSupplier nanoTime = () -> 0;
@@ -92,9 +90,6 @@ final class MemoryRegistry implements Registry, Requests {
             beforeDecisions.addAll(actions.subList(1, actions.size()));
         }
         Decision<T> decision = operation.apply(state);
-        if (!decision.records().stream().allMatch(each -> level.includes(each.needs()))) {
-            throw new AssertionError("a record needs a higher level than " + level);
-        }
         decision.records().forEach(each -> state.replay(new Record(0, 0, each.key(), each.value(), List.of())));
         if (takesSnapshots) {
             SchemasState.Stats replayed = state.stats();

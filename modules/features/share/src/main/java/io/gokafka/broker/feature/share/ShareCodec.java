@@ -69,12 +69,7 @@ final class ShareCodec {
                 yield GROUP_DELETED;
             }
         };
-        FeatureLevel needs = switch (type) {
-            case IMPORTED_WITH_TERM -> FeatureLevel.REMOVALS;
-            case IMPORTED -> FeatureLevel.STANDBY;
-            case WRITTEN_WITH_LOSSES -> FeatureLevel.BROKER_CONFIGS;
-            default -> FeatureLevel.QUEUES;
-        };
+        FeatureLevel needs = type == IMPORTED_WITH_TERM ? FeatureLevel.REMOVALS : FeatureLevel.BASE;
         return new StateRecord(new byte[] {(byte) type}, out.toBytes(), needs);
     }
 

@@ -19,7 +19,6 @@ import io.gokafka.broker.feature.share.StoredShare.Origin;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateOperations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -148,7 +147,7 @@ final class ShareCoordinator implements Coordinator {
                         decided[i] = states.check(writes.get(i));
                         if (decided[i] == Outcome.STORED
                                 && !writes.get(i).ranges().isEmpty()) {
-                            records.add(new ShareRecord.Written(storable(writes.get(i), states.level())));
+                            records.add(new ShareRecord.Written(writes.get(i)));
                         }
                     }
                     return records;
@@ -156,13 +155,6 @@ final class ShareCoordinator implements Coordinator {
                 states -> new WriteShareStates.Result(IntStream.range(0, decided.length)
                         .mapToObj(i -> decided[i] == Outcome.STORED ? states.check(writes.get(i)) : decided[i])
                         .toList()));
-    }
-
-    /** Earlier versions cannot read the numbers of dropped and expired records. */
-    private static Write storable(Write write, FeatureLevel level) {
-        return level.includes(FeatureLevel.BROKER_CONFIGS)
-                ? write
-                : new Write(write.key(), write.epoch(), write.term(), write.ranges(), write.retried(), write.dead());
     }
 
     /** A group's states. The records of an added partition wait before any member has fetched them, so such a partition gets a state at offset 0. */

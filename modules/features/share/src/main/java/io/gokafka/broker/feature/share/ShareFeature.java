@@ -104,7 +104,7 @@ public record ShareFeature(Function<Kernel, CoordinatorClock> clocks) implements
                 context, ShareCoordinator.TOPIC, ResourceType.GROUP, QUEUES, MemoryAccount.HEAP.partOfHeap(16));
         CoordinatorRuntime<ShareCoordinator> coordinators = coordinators(kernel, clock, budget);
         context.addInternalTopic(new InternalTopic(
-                ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.QUEUES, coordinators::open));
+                ShareCoordinator.TOPIC, "share groups", partitions, FeatureLevel.BASE, coordinators::open));
         ShareServices services = new ShareServices(
                 kernel,
                 settings,

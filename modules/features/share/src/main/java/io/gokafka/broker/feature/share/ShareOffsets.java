@@ -76,14 +76,12 @@ final class ShareOffsets {
 
     private CompletableFuture<AlterShareOffsets.Result> createAndAlter(
             AlterShareOffsets request, RequestContext client) {
-        services.requireLevel();
         checkName(request.group());
         return groups.create(request.group(), client)
                 .thenCompose(_ -> whileEmpty(request.group(), () -> alter(request)));
     }
 
     private <T> CompletableFuture<T> whileEmpty(String group, ShareServices.Work<T> work) {
-        services.requireLevel();
         checkName(group);
         return groups.whileEmpty(group, false, () -> services.inBackground(work));
     }

@@ -19,7 +19,6 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.LocalPartition;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.ScheduleTargets;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
 import java.util.Map;
@@ -121,11 +120,6 @@ final class ShareServices {
             }
         });
         return done;
-    }
-
-    /** Throws {@code UNSUPPORTED} while some broker is too old for share groups. */
-    void requireLevel() {
-        image().level().require(FeatureLevel.QUEUES, "share groups");
     }
 
     SharePartition.Moment now(ShareGroupConfig config) {

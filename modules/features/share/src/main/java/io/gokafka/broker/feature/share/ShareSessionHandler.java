@@ -155,7 +155,6 @@ final class ShareSessionHandler {
     }
 
     private ShareSession.Id checked(String group, String member, List<PartitionAcknowledgements> partitions) {
-        services.requireLevel();
         ShareOffsets.checkName(group);
         require(
                 !member.isEmpty() && member.length() <= MAX_MEMBER_LENGTH,

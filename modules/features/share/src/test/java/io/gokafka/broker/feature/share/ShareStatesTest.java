@@ -21,7 +21,7 @@ final class ShareStatesTest {
     private static final StoredShare.Origin ORIGIN = new StoredShare.Origin(7, 3);
     private static final Range ACCEPTED = new Range(15, 19, Stage.FINISHED, 1, 0);
 
-    private final ShareStates states = new ShareStates(() -> FeatureLevel.QUEUES);
+    private final ShareStates states = new ShareStates(() -> FeatureLevel.NEWEST);
 
     @Test
     void theWriteOfAnEarlierLeaderIsRefused() {
@@ -103,7 +103,7 @@ final class ShareStatesTest {
         Range paused = new Range(20, 21, Stage.AVAILABLE, 2, 1_700_000_000_000L);
         Range rejected = new Range(12, 12, Stage.REJECTED, 1, 0);
         replay(new ShareRecord.Written(write(ACCEPTED, paused, rejected)));
-        ShareStates restored = new ShareStates(() -> FeatureLevel.QUEUES);
+        ShareStates restored = new ShareStates(() -> FeatureLevel.NEWEST);
         restored.restore(states.image());
 
         List<Range> ranges = List.of(

@@ -6,7 +6,6 @@ import io.gokafka.api.request.TransactionState;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.TopicMark;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +42,11 @@ final class ProducerCodec {
     private ProducerCodec() {}
 
     static StateRecord encode(TransactionalProducer producer) {
-        return new StateRecord(key(producer.transactionalId()), value(producer), FeatureLevel.TRANSACTIONS);
+        return new StateRecord(key(producer.transactionalId()), value(producer));
     }
 
     static StateRecord removal(String transactionalId) {
-        return new StateRecord(key(transactionalId), null, FeatureLevel.TRANSACTIONS);
+        return new StateRecord(key(transactionalId), null);
     }
 
     /** The transactional id in a key. */

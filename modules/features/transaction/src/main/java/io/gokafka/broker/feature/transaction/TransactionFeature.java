@@ -88,16 +88,11 @@ public record TransactionFeature(Function<Kernel, CoordinatorClock> clocks) impl
                 kernel.self(), kernel.hosted(), metadata::image, kernel.directory()::leader, kernel.peers());
         LongPredicate isFromBeforeRecovery = id -> RecoveredMetadata.isFromBeforeRecovery(id, metadata.image());
         TransactionServices services = new TransactionServices(
-                settings,
-                new ImageTopics(metadata::latest),
-                clock,
-                () -> metadata.image().level(),
-                new MarkerSender(markers),
-                isFromBeforeRecovery);
+                settings, new ImageTopics(metadata::latest), clock, new MarkerSender(markers), isFromBeforeRecovery);
         StateBudget budget = StateBudget.install(
                 context, TransactionsState.TOPIC, ResourceType.TRANSACTIONAL_ID, IDS, MemoryAccount.HEAP.partOfHeap(8));
         CoordinatorRuntime<TransactionCoordinator> coordinators = CoordinatorInstallation.install(
-                context, services.coordinatorType(budget), partitions, FeatureLevel.TRANSACTIONS);
+                context, services.coordinatorType(budget), partitions, FeatureLevel.BASE);
         new TransactionHandlers(kernel, coordinators, markers).addTo(context.requests());
 
         KnownTransactions known = new KnownTransactions(metadata::image, kernel.peers());

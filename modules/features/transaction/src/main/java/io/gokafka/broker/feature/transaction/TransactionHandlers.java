@@ -20,13 +20,11 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.request.BlockingHandler;
-import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.request.Failures;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.ProducerIds;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicCreation;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,14 +37,10 @@ final class TransactionHandlers {
     /** A partition that cannot commit does not hold up the answer about the others for longer. */
     private static final long MARKER_SECONDS = 2;
 
-    /** A new cluster raises its level soon after its start, and the refusal for too low a level is fatal for Kafka's clients. */
-    private static final Duration LEVEL_RAISED_WITHIN = Duration.ofSeconds(3);
-
     /** A client may know of a new topic before this broker does, and librdkafka aborts a transaction of which a part cannot join. */
     private static final Duration TOPIC_KNOWN_WITHIN = Duration.ofSeconds(1);
 
     private final MetadataAccess metadata;
-    private final ClusterDirectory directory;
     private final TopicCreation creation;
     private final Failures failures;
     private final ProducerIds ids;
@@ -66,7 +60,6 @@ final class TransactionHandlers {
                         .transactions(),
                 ListTransactions.Transaction::transactionalId);
         this.metadata = kernel.metadata();
-        this.directory = kernel.directory();
         this.creation = kernel.topicCreation();
         this.failures = kernel.failures();
         this.ids = kernel.producerIds();
@@ -84,11 +77,11 @@ final class TransactionHandlers {
         router.add(
                 EndTransaction.class,
                 (EndTransaction r, RequestContext c) ->
-                        coordinator(r.transactionalId()).end(r, this::newId));
+                        coordinators.require(r.transactionalId()).end(r, this::newId));
         router.add(
                 DescribeTransaction.class,
                 (DescribeTransaction r, RequestContext c) ->
-                        coordinator(r.transactionalId()).describe(r));
+                        coordinators.require(r.transactionalId()).describe(r));
         router.addBlocking(ListTransactions.class, this::list);
         router.add(
                 HoldCommits.class,
@@ -99,7 +92,7 @@ final class TransactionHandlers {
 
     private CompletableFuture<InitProducer.Result> init(InitProducer request, RequestContext context) {
         InitProducer.Transactional producer = request.transactional().orElseThrow();
-        return coordinator(producer.id()).init(producer, context, this::newId);
+        return coordinators.require(producer.id()).init(producer, context, this::newId);
     }
 
     private CompletableFuture<Long> newId() {
@@ -108,8 +101,6 @@ final class TransactionHandlers {
 
     private FindTransactionCoordinator.Result find(FindTransactionCoordinator request, RequestContext context)
             throws InterruptedException {
-        metadata.await(image -> image.level().includes(FeatureLevel.TRANSACTIONS), LEVEL_RAISED_WITHIN);
-        checkLevel();
         if (metadata.image().topic(TransactionsState.TOPIC).isEmpty()) {
             creation.ensureInternal(TransactionsState.TOPIC, context);
         }
@@ -118,7 +109,7 @@ final class TransactionHandlers {
 
     /** Offsets may be committed in a transaction before any group has asked for its coordinator. */
     private CompletableFuture<JoinTransaction.Result> join(JoinTransaction request, RequestContext context) {
-        TransactionCoordinator coordinator = coordinator(request.transactionalId());
+        TransactionCoordinator coordinator = coordinators.require(request.transactionalId());
         boolean lacksOffsetsTopic = request.group().isPresent()
                 && metadata.image().topic(TopicNames.CONSUMER_OFFSETS).isEmpty();
         if (!lacksOffsetsTopic && hasAll(metadata.image(), request.partitions())) {
@@ -152,7 +143,6 @@ final class TransactionHandlers {
     }
 
     private CompletableFuture<WriteMarkers.Result> write(WriteMarkers request, RequestContext context) {
-        checkLevel();
         if (request.markers().stream().anyMatch(marker -> marker.number() != 0) && !leader.isBroker(context)) {
             // A number that is too high would have all later markers of the producer taken for repetitions.
             throw new RequestException(
@@ -174,14 +164,5 @@ final class TransactionHandlers {
         return cause instanceof java.util.concurrent.TimeoutException
                 ? Failure.of(ErrorCode.TIMEOUT, "the transaction marker is not committed yet")
                 : failures.toRequestException(cause).failure();
-    }
-
-    private TransactionCoordinator coordinator(String transactionalId) {
-        checkLevel();
-        return coordinators.require(transactionalId);
-    }
-
-    private void checkLevel() {
-        directory.level().require(FeatureLevel.TRANSACTIONS, "transactions");
     }
 }

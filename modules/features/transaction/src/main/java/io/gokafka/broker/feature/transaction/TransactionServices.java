@@ -5,9 +5,7 @@ import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.coordinator.CoordinatorType;
 import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.coordinator.TopicView;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 
 /**
  * What coordinators of transactions need of their broker.
@@ -15,7 +13,6 @@ import java.util.function.Supplier;
  * @param settings how transactions are coordinated
  * @param topics the cluster's topics
  * @param clock the time
- * @param level what may be written into the log of transactions
  * @param markers tells partitions that transactions have ended
  * @param isFromBeforeRecovery whether a producer id was given out before the cluster's last recovery
  */
@@ -23,7 +20,6 @@ public record TransactionServices(
         TransactionSettings settings,
         TopicView topics,
         CoordinatorClock clock,
-        Supplier<FeatureLevel> level,
         MarkerSender markers,
         LongPredicate isFromBeforeRecovery) {
     /** The transaction coordinator, for a {@link CoordinatorRuntime}. */
@@ -34,7 +30,7 @@ public record TransactionServices(
                 TransactionsState.TOPIC,
                 TransactionCoordinator.class,
                 clock.wall(),
-                () -> new TransactionsState(level, budget),
+                () -> new TransactionsState(budget),
                 context -> new TransactionCoordinator(context.operations(), this, context.leaderTerm()));
     }
 }

@@ -6,7 +6,6 @@ import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.BudgetedState;
 import io.gokafka.broker.coordinator.StateBudget;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateRecord;
 import java.util.Collection;
@@ -14,7 +13,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +35,6 @@ public final class TransactionsState implements BudgetedState {
     /** The heap of one partition in a transaction. */
     private static final int PARTITION_BYTES = 130;
 
-    private final Supplier<FeatureLevel> level;
     private final StateBudget.Share memory;
     private final Map<String, TransactionalProducer> producers = new HashMap<>();
 
@@ -48,15 +45,12 @@ public final class TransactionsState implements BudgetedState {
 
     /**
      * Without producers.
-     *
-     * @param level that of the cluster, as this broker knows it
      */
-    public TransactionsState(Supplier<FeatureLevel> level) {
-        this(level, StateBudget.unbounded());
+    public TransactionsState() {
+        this(StateBudget.unbounded());
     }
 
-    TransactionsState(Supplier<FeatureLevel> level, StateBudget budget) {
-        this.level = level;
+    TransactionsState(StateBudget budget) {
         this.memory = budget.share();
     }
 
@@ -76,11 +70,6 @@ public final class TransactionsState implements BudgetedState {
                 : PRODUCER_BYTES
                         + 2L * producer.transactionalId().length()
                         + (long) PARTITION_BYTES * producer.partitions().size();
-    }
-
-    @Override
-    public FeatureLevel level() {
-        return level.get();
     }
 
     /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the record. */

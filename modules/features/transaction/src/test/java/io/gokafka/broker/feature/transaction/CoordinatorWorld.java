@@ -16,7 +16,6 @@ import io.gokafka.broker.fake.FakeConsensus;
 import io.gokafka.broker.fake.FakeGroup;
 import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.partition.replica.Replica;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplayLog;
 import io.gokafka.broker.state.StateMachine;
 import io.gokafka.tck.consensus.Await;
@@ -56,20 +55,14 @@ final class CoordinatorWorld implements AutoCloseable {
         CoordinatorClock clock = new CoordinatorClock(
                 () -> Instant.now().plusNanos(ahead.get()).minus(wallBehind), () -> System.nanoTime() + ahead.get());
         machine = StateMachine.start(
-                new TransactionsState(() -> FeatureLevel.TRANSACTIONS),
+                new TransactionsState(),
                 new ReplayLog(replica),
                 clock.wall(),
                 "test-transactions",
                 (state, index) -> {});
         coordinator = new TransactionCoordinator(
                 machine,
-                new TransactionServices(
-                        settings,
-                        topics,
-                        clock,
-                        () -> FeatureLevel.TRANSACTIONS,
-                        new MarkerSender(partitions),
-                        _ -> false),
+                new TransactionServices(settings, topics, clock, new MarkerSender(partitions), _ -> false),
                 () -> replica.isLeader() ? replica.role().term() : 0);
         replica.addListener(machine);
         FakeConsensus consensus = new FakeConsensus(SELF, true);

@@ -45,7 +45,7 @@ final class HangingTransactionsTest {
     void aTransactionIsOpen() throws InterruptedException {
         world.createTopic("t", 1);
         Await.result(world.metadata.raiseLevel(
-                FeatureLevel.TRANSACTIONS, world.metadata.image().brokers()));
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
         ask(new FindTransactionCoordinator(ID));
         producer = ask(new InitProducer(
                         Optional.of(new InitProducer.Transactional(ID, Duration.ofMinutes(1), Optional.empty()))))

@@ -58,7 +58,7 @@ final class TransactionHandlersTest {
 
     private void raiseLevel() {
         Await.result(world.metadata.raiseLevel(
-                FeatureLevel.TRANSACTIONS, world.metadata.image().brokers()));
+                FeatureLevel.NEWEST, world.metadata.image().brokers()));
     }
 
     /** Tries again where clients do. */
@@ -142,18 +142,6 @@ final class TransactionHandlersTest {
         }
     }
 
-    @Test
-    void thereAreNoTransactionsWhileABrokerIsOfAnEarlierVersion() {
-        assertEquals(ErrorCode.UNSUPPORTED, refusal(new FindTransactionCoordinator(ID)));
-        assertEquals(
-                ErrorCode.UNSUPPORTED,
-                refusal(new InitProducer(Optional.of(new InitProducer.Transactional(ID, TIMEOUT, Optional.empty())))));
-        WriteMarkers.Marker marker = new WriteMarkers.Marker(
-                new TopicPartition("t", 0), Optional.empty(), new ProducerIdentity(1, (short) 0), true, 1, 1);
-        assertEquals(ErrorCode.UNSUPPORTED, refusal(new WriteMarkers(List.of(marker))), "it could not read the log");
-        ask(new InitProducer());
-    }
-
     /** Later markers would be taken for repetitions, and the transactions would never end. */
     @Test
     void noClientNamesTheNumberOfATransaction() {
@@ -176,15 +164,6 @@ final class TransactionHandlersTest {
                 .toList();
         assertEquals(List.of(Optional.of(ErrorCode.UNKNOWN_TOPIC_ID), Optional.empty()), failures);
         assertEquals(2, stableOffset());
-    }
-
-    @Test
-    void aProducerThatComesJustBeforeTheLevelIsRaisedIsNotRefused() {
-        CompletableFuture<FindTransactionCoordinator.Result> found = world.send(new FindTransactionCoordinator(ID));
-
-        raiseLevel();
-
-        assertEquals(BrokerWorld.SELF, Await.result(found).coordinator().id());
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataPart;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,6 @@ public final class ValidationPart implements MetadataPart {
         TopicConfig config =
                 DynamicSettings.USUAL_TOPIC.with(image.brokerConfigs().under(configs, Optional.empty()));
         SchemaSettings.checkAliases(configs, config);
-        image.level().require(FeatureLevel.SCHEMAS, "topics with schema ID validation");
         boolean takesDeadLetters = Boolean.parseBoolean(
                 configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip());
         if (takesDeadLetters

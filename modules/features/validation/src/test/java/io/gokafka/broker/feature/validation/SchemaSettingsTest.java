@@ -32,7 +32,7 @@ final class SchemaSettingsTest {
                 "TRUE",
                 "redpanda.value.subject.name.strategy",
                 "TopicRecordNameStrategy");
-        create(FeatureLevel.SCHEMAS, set);
+        create(set);
         assertEquals(
                 new SchemaDemands(
                         new SchemaDemands.Demand(true, SchemaDemands.Strategy.RECORD_NAME),
@@ -43,16 +43,12 @@ final class SchemaSettingsTest {
     @Test
     void settingsThatCannotHoldAreRefused() {
         assertRefused(
-                "unknown subject name strategy",
-                FeatureLevel.NEWEST,
-                Map.of("confluent.value.subject.name.strategy", "com.example.Mine"));
+                "unknown subject name strategy", Map.of("confluent.value.subject.name.strategy", "com.example.Mine"));
         assertRefused(
                 "aliases for the same topic setting",
-                FeatureLevel.NEWEST,
                 Map.of("confluent.key.schema.validation", "false", "redpanda.key.schema.id.validation", "true"));
         assertRefused(
                 "cannot accept dead letters",
-                FeatureLevel.NEWEST,
                 Map.of(
                         "confluent.key.schema.validation",
                         "true",
@@ -62,22 +58,16 @@ final class SchemaSettingsTest {
                         "true"));
     }
 
-    @Test
-    void schemaIdsCanBeDemandedOnlyWhenAllBrokersWouldCheckThem() {
-        assertRefused(
-                "require feature level 10", FeatureLevel.LINKS, Map.of("confluent.value.schema.validation", "true"));
-    }
-
-    private static void assertRefused(String why, FeatureLevel level, Map<String, String> configs) {
-        String message = String.valueOf(assertThrows(RequestException.class, () -> create(level, configs))
-                .getMessage());
+    private static void assertRefused(String why, Map<String, String> configs) {
+        String message = String.valueOf(
+                assertThrows(RequestException.class, () -> create(configs)).getMessage());
         assertTrue(message.contains(why), message);
     }
 
-    private static void create(FeatureLevel level, Map<String, String> configs) {
+    private static void create(Map<String, String> configs) {
         MetadataInMemory metadata = new MetadataInMemory();
-        metadata.join(BROKER, level);
-        metadata.append(List.of(new ClusterRecord.LevelRaised(level)));
+        metadata.join(BROKER, FeatureLevel.NEWEST);
+        metadata.append(List.of(new ClusterRecord.LevelRaised(FeatureLevel.NEWEST)));
         metadata.create(new CreateTopic("t", 1, 1, configs, false), Set.of(BROKER));
     }
 }

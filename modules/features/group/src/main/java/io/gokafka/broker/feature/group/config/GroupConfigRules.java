@@ -7,30 +7,20 @@ import io.gokafka.broker.feature.contract.DeadLetterOwner;
 import io.gokafka.broker.feature.contract.ShareGroupSetting;
 import io.gokafka.broker.feature.contract.ShareSettings;
 import io.gokafka.broker.metadata.SettingRules;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Which settings a single group may have.
  *
  * @param times the broker's defaults and bounds for consumer groups
  * @param share the same for share groups
- * @param level the cluster's feature level
  * @param isGroupClosed whether the group's coordinator has found no workers, and keeps workers out until the change is stored
  */
-public record GroupConfigRules(ConsumerTimes times, ShareSettings share, FeatureLevel level, boolean isGroupClosed)
+public record GroupConfigRules(ConsumerTimes times, ShareSettings share, boolean isGroupClosed)
         implements SettingRules {
     @Override
     public void checkName(String name) {
-        Optional<ShareGroupSetting> ofShares = ShareGroupSetting.find(name);
-        if (ofShares.isPresent()) {
-            level.require(
-                    ofShares.get().needs(),
-                    ofShares.get() == ShareGroupSetting.ORDERING_MODE ? "key-ordered queues" : "share group settings");
-        } else if (DeadLetterOwner.isKey(name)) {
-            level.require(FeatureLevel.BROKER_CONFIGS, "dead-letter owners");
-        } else {
+        if (ShareGroupSetting.find(name).isEmpty() && !DeadLetterOwner.isKey(name)) {
             var _ = GroupConfig.named(name);
         }
     }

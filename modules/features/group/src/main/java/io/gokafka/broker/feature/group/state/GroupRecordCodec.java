@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.group.state;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -39,9 +38,7 @@ import org.jspecify.annotations.Nullable;
  * partitions       [topic, [distance to the partition before, the first to 0]]
  * </pre>
  *
- * <p>Types 6 and 7 are written from {@link FeatureLevel#TRANSACTIONS} on, types 8 and 9 (share groups) from {@link FeatureLevel#QUEUES} on,
- * and type 10 from {@link FeatureLevel#RESTORED_OFFSETS} on.
- * An end depends on what was written before it, so the log cannot be compacted
+ * <p>An end depends on what was written before it, so the log cannot be compacted
  * by keys. A type or version that is not known is refused: a
  * replica that skipped it would drift away from the others.
  */
@@ -64,13 +61,9 @@ public final class GroupRecordCodec {
             case GroupRecord.Offset(String group, TopicPartition p, var offset) ->
                 new StateRecord(
                         key(OFFSET, group).text(p.topic()).number(p.partition()).toBytes(),
-                        value(offset.map(OffsetCodec::write)),
-                        offset.map(OffsetCodec::needs).orElse(FeatureLevel.BASE));
+                        value(offset.map(OffsetCodec::write)));
             case GroupRecord.Header(String group, var header) ->
-                new StateRecord(
-                        key(HEADER, group).toBytes(),
-                        value(header.map(HeaderCodec::write)),
-                        header.map(HeaderCodec::needs).orElse(FeatureLevel.BASE));
+                new StateRecord(key(HEADER, group).toBytes(), value(header.map(HeaderCodec::write)));
             case GroupRecord.Membership(String group, String id, var member) ->
                 new StateRecord(
                         key(MEMBER, group).text(id).toBytes(),
@@ -89,26 +82,18 @@ public final class GroupRecordCodec {
                                 .number(p.partition())
                                 .number(offset.producerId())
                                 .toBytes(),
-                        pending(offset).toBytes(),
-                        FeatureLevel.TRANSACTIONS);
+                        pending(offset).toBytes());
             case GroupRecord.End end ->
-                new StateRecord(
-                        key(END, end.group()).number(end.producerId()).toBytes(),
-                        end(end).toBytes(),
-                        FeatureLevel.TRANSACTIONS);
+                new StateRecord(key(END, end.group()).number(end.producerId()).toBytes(), end(end).toBytes());
             case GroupRecord.ShareEpoch(String group, var epoch) ->
                 new StateRecord(
                         key(SHARE_EPOCH, group).toBytes(),
-                        value(epoch.map(e -> version(1).number(e))),
-                        FeatureLevel.QUEUES);
+                        value(epoch.map(e -> version(1).number(e))));
             case GroupRecord.ShareMembership(String group, String id, var member) ->
                 new StateRecord(
-                        key(SHARE_MEMBER, group).text(id).toBytes(),
-                        value(member.map(m -> m.write(version(1)))),
-                        FeatureLevel.QUEUES);
+                        key(SHARE_MEMBER, group).text(id).toBytes(), value(member.map(m -> m.write(version(1)))));
             case GroupRecord.Fence(String group, boolean isUp) ->
-                new StateRecord(
-                        key(FENCE, group).toBytes(), isUp ? version(1).toBytes() : null, FeatureLevel.RESTORED_OFFSETS);
+                new StateRecord(key(FENCE, group).toBytes(), isUp ? version(1).toBytes() : null);
         };
     }
 

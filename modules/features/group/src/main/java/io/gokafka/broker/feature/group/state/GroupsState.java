@@ -8,7 +8,6 @@ import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.BudgetedState;
 import io.gokafka.broker.coordinator.StateBudget;
 import io.gokafka.broker.coordinator.TopicMark;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import io.gokafka.broker.state.StateRecord;
 import java.nio.ByteBuffer;
@@ -25,7 +24,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 public final class GroupsState implements BudgetedState {
     private static final int IMAGE_VERSION = 1;
 
-    private final Supplier<FeatureLevel> level;
     private final StateBudget.Share memory;
     private final SortedMap<String, Group> groups = new TreeMap<>();
     private final Shared<TopicPartition> partitions = new Shared<>();
@@ -55,23 +52,13 @@ public final class GroupsState implements BudgetedState {
     /** See {@link Group#excess}; of all groups. */
     private long excess;
 
-    /** Without groups, in a cluster whose brokers know nothing of levels. */
+    /** An empty state without a memory limit. */
     public GroupsState() {
-        this(() -> FeatureLevel.BASE);
+        this(StateBudget.unbounded());
     }
 
-    /**
-     * Without groups.
-     *
-     * @param level that of the cluster, as this broker knows it
-     */
-    public GroupsState(Supplier<FeatureLevel> level) {
-        this(level, StateBudget.unbounded());
-    }
-
-    /** The same, with a share of a broker's budget. */
-    public GroupsState(Supplier<FeatureLevel> level, StateBudget budget) {
-        this.level = level;
+    /** An empty state that counts against a broker's budget. */
+    public GroupsState(StateBudget budget) {
         this.memory = budget.share();
     }
 
@@ -90,11 +77,6 @@ public final class GroupsState implements BudgetedState {
     /** See {@link StateBudget.Share#checkGrowth}. */
     public void checkGrowth(String group, long bytes) {
         memory.checkGrowth("group", group, bytes);
-    }
-
-    @Override
-    public FeatureLevel level() {
-        return level.get();
     }
 
     /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the record. */

@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.group.state;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.TopicMark;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -22,10 +21,6 @@ final class HeaderCodec {
     static final int VERSION = 2;
 
     private HeaderCodec() {}
-
-    static FeatureLevel needs(GroupHeader header) {
-        return header.topics().isEmpty() ? FeatureLevel.BASE : FeatureLevel.BROKER_CONFIGS;
-    }
 
     static ByteWriter write(GroupHeader header) {
         ByteWriter to = new ByteWriter()

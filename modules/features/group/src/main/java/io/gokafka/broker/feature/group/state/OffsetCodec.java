@@ -4,7 +4,6 @@ import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.coordinator.TopicMark;
-import io.gokafka.broker.state.FeatureLevel;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,9 +15,9 @@ import java.util.UUID;
  * version 1  offset, metadata, commit time
  * version 2  also the term
  * version 3  also the topic's id (16 bytes behind their count), index of the metadata
- * version 4  as version 3, for a copied offset; from feature level 13 on
+ * version 4  as version 3, for a copied offset
  * version 5  as version 3, then whether it is copied, and a count of pairs of integers that are no longer used,
- *            for a restored offset; from feature level 19 on
+ *            for a restored offset
  * </pre>
  */
 public final class OffsetCodec {
@@ -58,14 +57,6 @@ public final class OffsetCodec {
             return RESTORED;
         }
         return stored.isCopied() ? COPIED : WITH_TOPIC;
-    }
-
-    static FeatureLevel needs(StoredOffset stored) {
-        return switch (versionOf(stored)) {
-            case RESTORED -> FeatureLevel.RESTORED_OFFSETS;
-            case COPIED -> FeatureLevel.STANDBY;
-            default -> FeatureLevel.BASE;
-        };
     }
 
     public static StoredOffset read(ByteReader from, int version) {

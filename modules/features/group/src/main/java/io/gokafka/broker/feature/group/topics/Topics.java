@@ -12,7 +12,6 @@ import io.gokafka.broker.feature.group.state.GroupHeader;
 import io.gokafka.broker.feature.group.state.Member;
 import io.gokafka.broker.feature.group.state.StoredOffset;
 import io.gokafka.broker.feature.group.state.Subscription;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,13 +41,11 @@ public final class Topics {
 
     private final TopicView view;
     private final PatternRights rights;
-    private final Supplier<FeatureLevel> level;
     private final Map<String, SortedSet<String>> matches = new HashMap<>();
     private Set<String> matchedNames = Set.of();
 
-    public Topics(TopicView view, Supplier<FeatureLevel> level, Rights rights) {
+    public Topics(TopicView view, Rights rights) {
         this.rights = new PatternRights(rights);
-        this.level = level;
         this.view = view;
     }
 
@@ -99,10 +95,6 @@ public final class Topics {
      */
     public GroupHeader header(Group group, Map<String, Member> members, int epoch, long emptySince) {
         SortedMap<String, Integer> counts = partitionCounts(group, members);
-        if (!level.get().includes(FeatureLevel.BROKER_CONFIGS)
-                && group.header().topics().isEmpty()) {
-            return new GroupHeader(epoch, emptySince, counts);
-        }
         Map<String, TopicMark> marks = new HashMap<>();
         counts.keySet().forEach(name -> mark(name).ifPresent(mark -> marks.put(name, mark)));
         Set<String> held = heldBy(members);

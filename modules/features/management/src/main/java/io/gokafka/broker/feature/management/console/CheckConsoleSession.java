@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.management.console;
 
 import io.gokafka.broker.peer.PeerRequest;
-import io.gokafka.broker.state.FeatureLevel;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -22,14 +21,6 @@ public record CheckConsoleSession(String digest, boolean logsOut) {
             },
             in -> new CheckConsoleSession(in.readUTF(), in.readBoolean()));
 
-    /** For clusters below feature level 18, which have no ACLs for groups. */
-    public static final PeerRequest<CheckConsoleSession, Result> WITHOUT_GROUPS = new PeerRequest<>(
-            "management.check-session",
-            QUESTION,
-            new PeerRequest.Codec<>(
-                    CheckConsoleSession::writeUser,
-                    in -> new Result(in.readUTF(), in.readBoolean(), in.readBoolean(), Set.of())));
-
     /** The name and the formats. */
     public static final PeerRequest<CheckConsoleSession, Result> KIND = new PeerRequest<>(
             "management.check-session-with-groups",
@@ -41,19 +32,10 @@ public record CheckConsoleSession(String digest, boolean logsOut) {
     /** A session, as {@link io.gokafka.api.security.Session} describes it. The user is empty when the session has ended. */
     public record Result(String user, boolean byCertificate, boolean asBroker, Set<String> groups) {}
 
-    /** The kind that all brokers of a cluster know. */
-    public static PeerRequest<CheckConsoleSession, Result> kindAt(FeatureLevel level) {
-        return level.includes(FeatureLevel.JGROUPS_RAFT) ? KIND : WITHOUT_GROUPS;
-    }
-
-    private static void writeUser(Result session, DataOutput out) throws IOException {
+    private static void writeAll(Result session, DataOutput out) throws IOException {
         out.writeUTF(session.user());
         out.writeBoolean(session.byCertificate());
         out.writeBoolean(session.asBroker());
-    }
-
-    private static void writeAll(Result session, DataOutput out) throws IOException {
-        writeUser(session, out);
         out.writeInt(session.groups().size());
         for (String group : session.groups()) {
             out.writeUTF(group);

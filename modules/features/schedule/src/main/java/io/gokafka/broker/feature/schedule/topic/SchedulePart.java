@@ -10,20 +10,14 @@ import io.gokafka.broker.metadata.MetadataPart;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Refuses the settings and the changes with which a schedule topic would lose records or cancellations. */
 public final class SchedulePart implements MetadataPart {
-    private static final List<String> SETTINGS =
-            List.of(ScheduledRecords.TARGET, ScheduledRecords.PAUSED, ScheduledRecords.OWNER);
 
     @Override
     public void checkSettings(ClusterImage image, String topic, Map<String, String> configs) {
-        if (SETTINGS.stream().anyMatch(configs::containsKey)) {
-            image.level().require(FeatureLevel.GUARDS, "schedule topics");
-        }
         if (configs.containsKey(ScheduledRecords.STANDBYS)) {
             image.level().require(FeatureLevel.REMOVALS, ScheduledRecords.STANDBYS);
         }

@@ -8,7 +8,6 @@ import io.gokafka.broker.feature.schema.state.SchemaContent;
 import io.gokafka.broker.feature.schema.state.SchemaRecord;
 import io.gokafka.broker.feature.schema.state.SchemasState;
 import io.gokafka.broker.feature.schema.state.StoredSchema;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,8 +20,6 @@ import java.util.UUID;
  * @param bytes what the records count against the registry's bound
  */
 record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord> records, long bytes) {
-    /** What needs {@link FeatureLevel#STANDBY}. */
-    private static final String PURPOSE = "imported schema GUIDs and metadata";
 
     static SchemaEntry of(StoredSchema stored) {
         return new SchemaEntry(stored.id(), stored.definition(), stored.guid(), List.of(), 0);
@@ -39,7 +36,6 @@ record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord
         checkUnused(state, guid, content);
         Optional<UUID> stored = Optional.of(guid)
                 .filter(_ -> !guid.equals(derived) || !content.metadata().isEmpty());
-        stored.ifPresent(_ -> state.level().require(FeatureLevel.STANDBY, PURPOSE));
         int dependencies = state.ids()
                 .dependencies(content.definition().references(), content.referenceIds())
                 .size();
@@ -67,7 +63,6 @@ record SchemaEntry(int id, SchemaDefinition schema, UUID guid, List<SchemaRecord
         SchemaContent content = stored.content().withMetadata(metadata);
         UUID guid = given.orElseGet(content::derivedGuid);
         checkUnused(state, guid, content);
-        state.level().require(FeatureLevel.STANDBY, PURPOSE);
         return new SchemaEntry(
                 stored.id(),
                 content.definition(),

@@ -17,7 +17,6 @@ import io.gokafka.broker.feature.schema.state.SchemaRecord.VersionAdded;
 import io.gokafka.broker.feature.schema.state.SchemaRecord.VersionUsed;
 import io.gokafka.broker.feature.schema.state.SchemaRecord.VersionsDeleted;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
 import io.gokafka.broker.text.Printable;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -45,7 +43,6 @@ public final class SchemaCodec {
     private static final String SCHEMA_WITH_GUID_ADDED = "schema-with-guid-added";
     private static final String GUID_IMPORTED = "guid-imported";
     private static final String GUID_RETIRED = "guid-retired";
-    private static final Set<String> WITH_GUIDS = Set.of(SCHEMA_WITH_GUID_ADDED, GUID_IMPORTED, GUID_RETIRED);
 
     private SchemaCodec() {}
 
@@ -57,10 +54,7 @@ public final class SchemaCodec {
     static StateRecord encode(SchemaRecord record) {
         ByteWriter out = new ByteWriter();
         String kind = write(record, out);
-        return new StateRecord(
-                kind.getBytes(StandardCharsets.UTF_8),
-                out.toBytes(),
-                WITH_GUIDS.contains(kind) ? FeatureLevel.STANDBY : FeatureLevel.SCHEMAS);
+        return new StateRecord(kind.getBytes(StandardCharsets.UTF_8), out.toBytes());
     }
 
     /** Writes the record's fields, and returns its kind. */

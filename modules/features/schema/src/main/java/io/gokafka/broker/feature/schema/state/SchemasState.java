@@ -9,7 +9,6 @@ import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.limit.Holdings;
 import io.gokafka.broker.limit.Use;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.ReplicatedState;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -29,7 +28,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -54,23 +52,10 @@ public final class SchemasState implements ReplicatedState {
     private final Map<Integer, DescribeSchema.Result> published = new ConcurrentHashMap<>();
     private final Set<UUID> unpublishedGuids = new HashSet<>();
     private final Map<UUID, List<Integer>> publishedGuids = new ConcurrentHashMap<>();
-    private final Supplier<FeatureLevel> level;
     private final Holdings bytesBySubject = new Holdings();
     private SchemaIds ids = new SchemaIds();
     private int versionCount;
     private long bytes;
-
-    /** An empty registry in a cluster whose feature level the supplier tells. */
-    public SchemasState(Supplier<FeatureLevel> level) {
-        this.level = level;
-    }
-
-    /** The topic is not created below {@link FeatureLevel#SCHEMAS}, whatever this broker has replayed of the metadata. */
-    @Override
-    public FeatureLevel level() {
-        FeatureLevel known = level.get();
-        return known.includes(FeatureLevel.SCHEMAS) ? known : FeatureLevel.SCHEMAS;
-    }
 
     /** The schemas by id. */
     public SchemaIds ids() {
