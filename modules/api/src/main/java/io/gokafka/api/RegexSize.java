@@ -65,7 +65,7 @@ public final class RegexSize {
     }
 
     private static long times(Matcher braces) {
-        String most = braces.group("most");
-        return Math.max(1, Long.parseLong(most == null ? braces.group("least") : most));
+        String max = braces.group("most");
+        return Math.max(1, Long.parseLong(max == null ? braces.group("least") : max));
     }
 }

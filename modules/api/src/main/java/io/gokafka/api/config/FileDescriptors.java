@@ -19,7 +19,7 @@ public final class FileDescriptors {
     private static final String NAME = "Max open files";
 
     /** Reserved for the program's own files and its connections to other brokers. */
-    private static final long OWN = 1024;
+    private static final long RESERVED = 1024;
 
     /** The default maximum that a storage plugin keeps open. */
     private static final int STORAGE = 8192;
@@ -73,15 +73,15 @@ public final class FileDescriptors {
      *
      * @param wanted 1 or more
      * @param parts the fraction's denominator, such as 8 for an eighth; 1 or more
-     * @param least the lowest that the cap may be; 1 or more
+     * @param minimum the lowest that the cap may be; 1 or more
      */
-    public static int share(int wanted, int parts, int least) {
-        return share(limit(), wanted, parts, least);
+    public static int share(int wanted, int parts, int minimum) {
+        return share(limit(), wanted, parts, minimum);
     }
 
     /** Like {@link #share(int, int, int)}, with a given limit. */
-    static int share(OptionalLong limit, int wanted, int parts, int least) {
-        return limit.isEmpty() ? wanted : (int) Math.min(wanted, Math.max(least, limit.getAsLong() / parts));
+    static int share(OptionalLong limit, int wanted, int parts, int minimum) {
+        return limit.isEmpty() ? wanted : (int) Math.min(wanted, Math.max(minimum, limit.getAsLong() / parts));
     }
 
     /**
@@ -122,7 +122,7 @@ public final class FileDescriptors {
 
     /** The number of connections that fit under a limit. */
     static int room(long limit, int quarters) {
-        long left = limit - Math.min(OWN + ofStorage(OptionalLong.of(limit), STORAGE), limit / 2);
+        long left = limit - Math.min(RESERVED + ofStorage(OptionalLong.of(limit), STORAGE), limit / 2);
         return Math.clamp(left / 4 * quarters, 1, Integer.MAX_VALUE);
     }
 

@@ -78,7 +78,7 @@ public final class Quantities {
     public static Duration duration(String text, Duration usual) {
         Duration span = duration(text);
         if (isPlain(text) && usual.compareTo(LONG) > 0 && span.isPositive() && span.toSeconds() == 0) {
-            throw slip(text, "ms", durationText(usual), "s");
+            throw missingUnit(text, "ms", durationText(usual), "s");
         }
         return span;
     }
@@ -93,7 +93,7 @@ public final class Quantities {
     public static long bytes(String text, long usual) {
         long bytes = bytes(text);
         if (isPlain(text) && usual >= LARGE && bytes > 0 && bytes < 1 << 10) {
-            throw slip(text, "B", bytesText(usual), "MiB");
+            throw missingUnit(text, "B", bytesText(usual), "MiB");
         }
         return bytes;
     }
@@ -113,7 +113,7 @@ public final class Quantities {
         return Character.isDigit(text.strip().charAt(text.strip().length() - 1));
     }
 
-    private static IllegalArgumentException slip(String text, String unit, String usual, String likely) {
+    private static IllegalArgumentException missingUnit(String text, String unit, String usual, String likely) {
         String usualUnit = usual.replaceAll("[0-9]", "");
         String others = usualUnit.isEmpty() || usualUnit.equals(likely) ? "" : " or " + text + usualUnit;
         return new IllegalArgumentException(

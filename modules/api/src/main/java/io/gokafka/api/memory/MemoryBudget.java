@@ -22,7 +22,7 @@ public final class MemoryBudget {
     private final MemoryAccount.Balance balance;
 
     /** Held by the first waiting thread, so that small reservations cannot starve a large one. */
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final ReentrantLock firstWaiter = new ReentrantLock(true);
 
     MemoryBudget(MemoryAccount account, MemoryAccount.Balance balance) {
         this.account = account;
@@ -50,7 +50,7 @@ public final class MemoryBudget {
 
     /** Whether a thread is waiting, in which case holders should release what they can spare. */
     public boolean isWanted() {
-        return turn.isLocked() || turn.hasQueuedThreads();
+        return firstWaiter.isLocked() || firstWaiter.hasQueuedThreads();
     }
 
     /** Like {@link #reserve(long, Duration)}, with a timeout of 5 seconds. */
@@ -81,13 +81,13 @@ public final class MemoryBudget {
     private boolean awaitRoom(long bytes, Duration timeout) throws InterruptedException {
         balance.waits().incrementAndGet();
         long deadline = System.nanoTime() + timeout.toNanos();
-        if (!turn.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!firstWaiter.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
             return false;
         }
         try {
             return account.await(() -> take(bytes, true), deadline);
         } finally {
-            turn.unlock();
+            firstWaiter.unlock();
         }
     }
 

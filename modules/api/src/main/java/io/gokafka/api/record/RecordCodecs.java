@@ -34,10 +34,10 @@ public final class RecordCodecs {
      */
     public static ByteBuffer decompress(Compression compression, ByteBuffer payload, int maxBytes) {
         // An empty payload stays empty: a batch without records has no payload at all.
-        ByteBuffer unfolded = compression == Compression.NONE || !payload.hasRemaining()
+        ByteBuffer decompressed = compression == Compression.NONE || !payload.hasRemaining()
                 ? payload
                 : run(compression, () -> of(compression).decompress(payload, maxBytes));
-        return unfolded.asReadOnlyBuffer();
+        return decompressed.asReadOnlyBuffer();
     }
 
     /**

@@ -49,12 +49,12 @@ public record SchedulePage(
         /** Before all records. */
         public static final Position START = new Position(0, 0, 0);
 
-        private ListSchedules request(String topic, int asked, int limit) {
+        private ListSchedules request(String topic, int targetPartition, int limit) {
             return new ListSchedules(
                     topic,
-                    asked,
-                    asked < partition ? time + 1 : time,
-                    asked == partition ? offset : 0,
+                    targetPartition,
+                    targetPartition < partition ? time + 1 : time,
+                    targetPartition == partition ? offset : 0,
                     limit,
                     Optional.empty());
         }
@@ -86,8 +86,8 @@ public record SchedulePage(
     }
 
     /** The same statistics with different records. */
-    public SchedulePage with(List<Schedule> records, boolean moreFollow) {
-        return new SchedulePage(target, waiting, lateness, problems, lastRefusals, records, moreFollow);
+    public SchedulePage with(List<Schedule> records, boolean hasMoreRecords) {
+        return new SchedulePage(target, waiting, lateness, problems, lastRefusals, records, hasMoreRecords);
     }
 
     private static SchedulePage of(ListSchedules.Result answer) {

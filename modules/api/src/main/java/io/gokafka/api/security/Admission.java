@@ -106,7 +106,7 @@ public final class Admission {
             if (total > PortLimits.BYTES_BEFORE_LOGIN) {
                 expel("it sent more than " + PortLimits.BYTES_BEFORE_LOGIN + " bytes before authenticating");
             } else if (total > USUAL_BYTES) {
-                guard.sentMuch(this, Math.min(count, total - USUAL_BYTES));
+                guard.countExcessBytes(this, Math.min(count, total - USUAL_BYTES));
             }
         } else if (count > 0 && isWithoutRights()) {
             guard.receivedWithoutRights(this, count);

@@ -38,7 +38,7 @@ public final class CpuThreads {
     private static final int MAX_THREADS = 4;
     private static final int MAX_WAITING = 4096;
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** A new thread works this long without pausing, so that broker startup and waves of reconnects are not slowed down. */
     private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -55,7 +55,7 @@ public final class CpuThreads {
     private record Task(Runnable work, Runnable onDrop) {}
 
     private final String kind;
-    private final int mostThreads;
+    private final int maxThreads;
     private final int maxWaiting;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition hasWork = lock.newCondition();
@@ -75,7 +75,7 @@ public final class CpuThreads {
     /** Creates a pool with the given numbers of threads and queued tasks, each 1 or more. */
     public CpuThreads(String kind, int threads, int maxWaiting) {
         this.kind = kind;
-        this.mostThreads = threads;
+        this.maxThreads = threads;
         this.maxWaiting = maxWaiting;
     }
 
@@ -95,7 +95,7 @@ public final class CpuThreads {
                 dropped = waiting.takeFromLongest().item();
             }
             hasWork.signal();
-            if (waiting.size() > idleThreads && threads < mostThreads) {
+            if (waiting.size() > idleThreads && threads < maxThreads) {
                 Thread.ofPlatform()
                         .daemon()
                         .inheritInheritableThreadLocals(false) // all brokers in a JVM share the thread
@@ -157,7 +157,7 @@ public final class CpuThreads {
     }
 
     /** Returns the time that the task took, or -1 if the thread should exit. */
-    private long runNext(boolean mayRest) {
+    private long runNext(boolean mayPause) {
         FairQueue.@Nullable Entry<Task> next = awaitTask();
         if (next == null) {
             return -1;
@@ -170,7 +170,7 @@ public final class CpuThreads {
             Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
         }
         long nanos = System.nanoTime() - start;
-        if (mayRest) {
+        if (mayPause) {
             rest(restNanos(nanos, BUSY.get(), SHARE));
         }
         BUSY.decrementAndGet();
@@ -186,7 +186,7 @@ public final class CpuThreads {
 
     /** The pause after a task that limits {@code busy} threads to {@code share} processors. */
     static long restNanos(long workedNanos, int busy, int share) {
-        return Math.clamp(workedNanos * (busy - share) / share, 0, MAX_REST_NANOS);
+        return Math.clamp(workedNanos * (busy - share) / share, 0, MAX_PAUSE_NANOS);
     }
 
     private static void rest(long nanos) {

@@ -57,7 +57,7 @@ public final class PortGuard {
 
     private record Eviction(Admission connection, String why) {}
 
-    private record Place(String user, Runnable uncount) {}
+    private record Slot(String user, Runnable uncount) {}
 
     private final PortLimits limits;
     private final Security security;
@@ -70,7 +70,7 @@ public final class PortGuard {
     // Guarded by this.
     private final UnauthenticatedConnections unauthenticated = new UnauthenticatedConnections();
     private final Groups<String, Admission> users = new Groups<>();
-    private final Map<Admission, Place> places = new HashMap<>();
+    private final Map<Admission, Slot> slots = new HashMap<>();
     private long accepted;
 
     /**
@@ -189,15 +189,14 @@ public final class PortGuard {
             if (connection.stage() == Admission.Stage.CLOSED) {
                 throw new RequestException(ErrorCode.UNAVAILABLE, "the connection was closed; reconnect");
             }
-            if (!session.isBroker() && !places.containsKey(connection) && isFull()) {
+            if (!session.isBroker() && !slots.containsKey(connection) && isFull()) {
                 evictions.add(makeRoomFor(session.user()));
             }
-            leavePlace(connection);
+            releaseSlot(connection);
             connection.advanceTo(Admission.Stage.LOGGED_IN);
             if (!session.isBroker()) {
                 users.add(session.user(), connection);
-                places.put(
-                        connection, new Place(session.user(), security.quotas().connected(session)));
+                slots.put(connection, new Slot(session.user(), security.quotas().connected(session)));
             }
         }
         close(evictions);
@@ -214,14 +213,14 @@ public final class PortGuard {
         return evict(
                 newest,
                 full + ", and user '"
-                        + Objects.requireNonNull(places.get(newest)).user() + "' has the most");
+                        + Objects.requireNonNull(slots.get(newest)).user() + "' has the most");
     }
 
     synchronized void advanced(Admission connection) {
         unauthenticated.advanced(connection);
     }
 
-    void sentMuch(Admission connection, long bytes) {
+    void countExcessBytes(Admission connection, long bytes) {
         List<Eviction> evictions = new ArrayList<>();
         synchronized (this) {
             unauthenticated.addLarge(connection, bytes);
@@ -243,8 +242,8 @@ public final class PortGuard {
         withoutRights
                 .received(connection, bytes)
                 .filter(Admission::isWithoutRights) // its user may have gained permissions since it sent those bytes
-                .ifPresent(most -> expel(
-                        most,
+                .ifPresent(heaviest -> expel(
+                        heaviest,
                         "users with no permissions sent more than " + UsersWithoutRights.MAX_BYTES + " bytes to "
                                 + limits.name() + ", and this connection sent the most"));
     }
@@ -279,17 +278,17 @@ public final class PortGuard {
     }
 
     synchronized void remove(Admission connection) {
-        leavePlace(connection);
+        releaseSlot(connection);
         connection.advanceTo(Admission.Stage.CLOSED);
         withoutRights.forget(connection);
     }
 
-    private void leavePlace(Admission connection) {
+    private void releaseSlot(Admission connection) {
         unauthenticated.remove(connection);
-        Place place = places.remove(connection);
-        if (place != null) {
-            users.remove(place.user(), connection);
-            place.uncount().run();
+        Slot slot = slots.remove(connection);
+        if (slot != null) {
+            users.remove(slot.user(), connection);
+            slot.uncount().run();
         }
     }
 

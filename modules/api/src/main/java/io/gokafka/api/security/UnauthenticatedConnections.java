@@ -13,55 +13,55 @@ import java.util.SequencedMap;
 final class UnauthenticatedConnections {
     private static final List<Admission.Stage> STAGES = List.of(Admission.Stage.values());
 
-    private record Place(String network, Admission.Stage stage) {}
+    private record Bucket(String network, Admission.Stage stage) {}
 
-    private final SequencedMap<Admission, Place> all = new LinkedHashMap<>(); // oldest first
+    private final SequencedMap<Admission, Bucket> all = new LinkedHashMap<>(); // oldest first
     private final Groups<String, Admission> byNetwork = new Groups<>();
-    private final Groups<Place, Admission> byPlace = new Groups<>();
+    private final Groups<Bucket, Admission> byBucket = new Groups<>();
     private final Groups<String, Admission> large = new Groups<>();
-    private final Map<Admission, Long> beyondUsual = new HashMap<>();
+    private final Map<Admission, Long> excessBytes = new HashMap<>();
     private long largeBytes;
 
     void add(Admission connection) {
         byNetwork.add(connection.network(), connection);
-        place(connection);
+        bucket(connection);
     }
 
     /** Records that a connection has reached another stage. */
     void advanced(Admission connection) {
-        Place before = all.get(connection);
+        Bucket before = all.get(connection);
         if (before != null) {
-            byPlace.remove(before, connection);
-            place(connection);
+            byBucket.remove(before, connection);
+            bucket(connection);
         }
     }
 
-    private void place(Admission connection) {
-        Place place = new Place(connection.network(), connection.stage());
-        all.put(connection, place);
-        byPlace.add(place, connection);
+    private void bucket(Admission connection) {
+        Bucket bucket = new Bucket(connection.network(), connection.stage());
+        all.put(connection, bucket);
+        byBucket.add(bucket, connection);
     }
 
     /** Records bytes that a connection has sent beyond what a typical login needs. */
     void addLarge(Admission connection, long bytes) {
         if (all.containsKey(connection)) {
-            if (!beyondUsual.containsKey(connection)) {
+            if (!excessBytes.containsKey(connection)) {
                 large.add(connection.network(), connection);
             }
-            beyondUsual.merge(connection, bytes, Long::sum);
+            excessBytes.merge(connection, bytes, Long::sum);
             largeBytes += bytes;
         }
     }
 
     void remove(Admission connection) {
-        Place place = all.remove(connection);
-        if (place == null) {
+        Bucket bucket = all.remove(connection);
+        if (bucket == null) {
             return;
         }
-        byPlace.remove(place, connection);
+        byBucket.remove(bucket, connection);
         byNetwork.remove(connection.network(), connection);
         large.remove(connection.network(), connection);
-        largeBytes -= Objects.requireNonNullElse(beyondUsual.remove(connection), 0L);
+        largeBytes -= Objects.requireNonNullElse(excessBytes.remove(connection), 0L);
     }
 
     int count() {
@@ -78,9 +78,9 @@ final class UnauthenticatedConnections {
      */
     Admission toEvict() {
         String network = byNetwork.largest(byAge()).getFirst().network();
-        List<Place> places =
-                STAGES.stream().map(stage -> new Place(network, stage)).toList();
-        return byPlace.largestOf(places, byAge()).getFirst();
+        List<Bucket> buckets =
+                STAGES.stream().map(stage -> new Bucket(network, stage)).toList();
+        return byBucket.largestOf(buckets, byAge()).getFirst();
     }
 
     /** Like {@link #toEvict}, among the connections that have sent a lot of data. */

@@ -58,8 +58,8 @@ final class UsersWithoutRights {
     /** Spends the allowance for the time that a request has taken. */
     synchronized void charge(String user, long bytes, long workNanos, long now) {
         Queue queue = new Queue(user, bytes <= SMALL_BYTES);
-        long most = queue.isSmall() ? SMALL_CHARGE_NANOS : BURST_NANOS;
-        spend(queue, Math.min(most, workNanos * WAIT_PER_WORK), now);
+        long cap = queue.isSmall() ? SMALL_CHARGE_NANOS : BURST_NANOS;
+        spend(queue, Math.min(cap, workNanos * WAIT_PER_WORK), now);
     }
 
     private void spend(Queue queue, long nanos, long now) {
@@ -76,10 +76,10 @@ final class UsersWithoutRights {
         if (sentByAll <= MAX_BYTES) {
             return Optional.empty();
         }
-        Admission most =
+        Admission heaviest =
                 Collections.max(sent.entrySet(), Map.Entry.comparingByValue()).getKey();
-        forget(most);
-        return Optional.of(most);
+        forget(heaviest);
+        return Optional.of(heaviest);
     }
 
     synchronized void forget(Admission connection) {

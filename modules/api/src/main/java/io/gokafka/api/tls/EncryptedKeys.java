@@ -57,7 +57,7 @@ final class EncryptedKeys {
         Der parameters = info.part(0).part(1);
         if (!info.part(0).part(0).hex().equals(PBES2)) {
             var _ = iterations(parameters.part(1));
-            return byTheJdk(encoded, password);
+            return decryptWithJdk(encoded, password);
         }
         if (!parameters.part(0).part(0).hex().equals(PBKDF2)) {
             throw unknownMethod();
@@ -108,7 +108,7 @@ final class EncryptedKeys {
         }
     }
 
-    private static byte[] byTheJdk(byte[] encoded, String password) throws GeneralSecurityException {
+    private static byte[] decryptWithJdk(byte[] encoded, String password) throws GeneralSecurityException {
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encoded);
             return info.getKeySpec(SecretKeyFactory.getInstance(info.getAlgName())

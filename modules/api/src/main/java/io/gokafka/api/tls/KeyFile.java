@@ -74,7 +74,7 @@ public final class KeyFile {
     /** All certificates, in the file's order; at least one. */
     public List<X509Certificate> certificates() {
         try {
-            if (KeyStores.isOne(bytes)) {
+            if (KeyStores.isKeyStore(bytes)) {
                 return new KeyStores(source, bytes, password).certificates();
             }
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
@@ -135,7 +135,7 @@ public final class KeyFile {
     public KeyStore.PrivateKeyEntry identity(KeyFile keyFile) {
         try {
             KeyStore.PrivateKeyEntry own =
-                    KeyStores.isOne(bytes) ? new KeyStores(source, bytes, password).identity() : pairWith(keyFile);
+                    KeyStores.isKeyStore(bytes) ? new KeyStores(source, bytes, password).identity() : pairWith(keyFile);
             checkKind((X509Certificate) own.getCertificate());
             return own;
         } catch (ConfigException e) {
@@ -176,7 +176,7 @@ public final class KeyFile {
     }
 
     private void checkKind(X509Certificate certificate) {
-        PrivateKeys.objection(certificate.getPublicKey()).ifPresent(kind -> {
+        PrivateKeys.whyUnsupported(certificate.getPublicKey()).ifPresent(kind -> {
             throw new ConfigException("the certificate in " + source + " has " + kind
                     + ", which TLS cannot use; get a certificate for a new key: "
                     + "openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out new.key");
@@ -184,7 +184,7 @@ public final class KeyFile {
     }
 
     private byte[] privateKey() throws GeneralSecurityException {
-        if (KeyStores.isOne(bytes)) {
+        if (KeyStores.isKeyStore(bytes)) {
             return new KeyStores(source, bytes, password)
                     .identity()
                     .getPrivateKey()
@@ -242,22 +242,22 @@ public final class KeyFile {
                 .distinct()
                 .limit(4)
                 .collect(Collectors.joining(", "));
-        String instead;
+        String diagnosis;
         if (labels.contains("REQUEST")) {
-            instead = "it is a certificate signing request, which a CA must sign first";
+            diagnosis = "it is a certificate signing request, which a CA must sign first";
         } else if (!labels.isEmpty()) {
-            instead = "it contains only " + labels;
+            diagnosis = "it contains only " + labels;
         } else if (text().isBlank()) {
-            instead = "it is empty";
+            diagnosis = "it is empty";
         } else if (text().contains("B\0E\0G\0I\0N")) {
-            instead = "it is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8 " + source + " > new.pem";
+            diagnosis = "it is UTF-16; convert it with: iconv -f UTF-16 -t UTF-8 " + source + " > new.pem";
         } else if (text().strip().startsWith("LS0tLS1CRUdJTi")) {
-            instead = "it is Base64-encoded PEM, as in a Kubernetes Secret; convert it with: base64 -d < " + source
+            diagnosis = "it is Base64-encoded PEM, as in a Kubernetes Secret; convert it with: base64 -d < " + source
                     + " > new.pem";
         } else {
-            instead = "it is not in PEM, PKCS#12 or DER format";
+            diagnosis = "it is not in PEM, PKCS#12 or DER format";
         }
-        return new ConfigException(source + " contains no " + wanted + ": " + instead);
+        return new ConfigException(source + " contains no " + wanted + ": " + diagnosis);
     }
 
     private boolean isDer() {

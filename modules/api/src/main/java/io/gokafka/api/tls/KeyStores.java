@@ -50,7 +50,7 @@ final class KeyStores {
     }
 
     /** Whether the bytes look like the start of a key store. PKCS#12 is a sequence that starts with version 3. */
-    static boolean isOne(byte[] bytes) {
+    static boolean isKeyStore(byte[] bytes) {
         if (bytes.length < 10) {
             return false;
         }

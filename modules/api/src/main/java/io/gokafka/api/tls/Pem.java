@@ -45,14 +45,14 @@ final class Pem {
             int labelStart = at + BEGIN.length();
             int labelEnd = text.indexOf(DASHES, labelStart);
             if (labelEnd < 0 || labelEnd - labelStart > MAX_LABEL_LENGTH) {
-                throw cutOff();
+                throw truncated();
             }
             String label = text.substring(labelStart, labelEnd);
             String endLine = "-----END " + label + DASHES;
             int bodyStart = labelEnd + DASHES.length();
             int bodyEnd = text.indexOf(DASHES, bodyStart);
             if (!label.matches("[A-Z0-9 #.]+") || !text.startsWith(endLine, bodyEnd)) {
-                throw cutOff();
+                throw truncated();
             }
             blocks.add(new Block(label, text.substring(bodyStart, bodyEnd)));
             at = text.indexOf("-----BEGIN", bodyEnd + endLine.length());
@@ -60,7 +60,7 @@ final class Pem {
         return blocks;
     }
 
-    private static IllegalArgumentException cutOff() {
+    private static IllegalArgumentException truncated() {
         return new IllegalArgumentException("the file ends in the middle of a block, or an END line is missing");
     }
 }

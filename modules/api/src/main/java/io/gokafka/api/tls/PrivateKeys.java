@@ -35,7 +35,7 @@ final class PrivateKeys {
     }
 
     /** Why TLS cannot use this kind of key; empty if it can. */
-    static Optional<String> objection(PublicKey key) {
+    static Optional<String> whyUnsupported(PublicKey key) {
         return switch (key) {
             case RSAKey rsa
             when rsa.getModulus().bitLength() < 1024 ->

@@ -19,14 +19,14 @@ final class TlsBuffers {
     private static final int MAX_LARGE = 128;
 
     private static final Deque<ByteBuffer> FREE = new ConcurrentLinkedDeque<>();
-    private static final Semaphore UNMADE = new Semaphore(MAX_LARGE);
+    private static final Semaphore UNALLOCATED = new Semaphore(MAX_LARGE);
 
     private TlsBuffers() {}
 
     /** An empty buffer. If slow peers hold all the large ones, it has room for just one record. */
     static ByteBuffer take() {
         ByteBuffer free = FREE.pollFirst();
-        return free != null ? free.clear() : ByteBuffer.allocate(UNMADE.tryAcquire() ? LARGE : RECORD);
+        return free != null ? free.clear() : ByteBuffer.allocate(UNALLOCATED.tryAcquire() ? LARGE : RECORD);
     }
 
     /** Returns any buffer to the pool. The caller must not use it again. */

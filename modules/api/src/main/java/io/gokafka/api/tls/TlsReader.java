@@ -98,7 +98,7 @@ final class TlsReader {
 
     private void afterHandshake(SSLEngineResult.HandshakeStatus status) throws IOException {
         if (status == SSLEngineResult.HandshakeStatus.NEED_WRAP) {
-            writer.answerLater();
+            writer.queueResponse();
         } else if (status == SSLEngineResult.HandshakeStatus.NEED_TASK) {
             if (!engine.getSession().getProtocol().equals("TLSv1.3")) {
                 throw new SSLException("TLS renegotiation is not allowed because it could change the peer's identity");

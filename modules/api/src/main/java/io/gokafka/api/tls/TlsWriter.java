@@ -13,14 +13,14 @@ import javax.net.ssl.SSLException;
 /** Encrypts and sends. Thread-safe. */
 final class TlsWriter {
     private static final ByteBuffer[] NOTHING = {};
-    private static final int MAX_OWED = 8 << 10;
+    private static final int MAX_PENDING = 8 << 10;
 
     private final SSLEngine engine;
     private final WritableByteChannel channel;
     private final ReentrantLock sending = new ReentrantLock();
 
     /** Records that the reading thread had to generate, which are sent before any others. Guarded by this. */
-    private final ByteArrayOutputStream owed = new ByteArrayOutputStream(0);
+    private final ByteArrayOutputStream pending = new ByteArrayOutputStream(0);
 
     TlsWriter(SSLEngine engine, WritableByteChannel channel) {
         this.engine = engine;
@@ -51,9 +51,9 @@ final class TlsWriter {
     }
 
     private synchronized void encrypt(ByteBuffer[] sources, ByteBuffer records) throws IOException {
-        if (owed.size() > 0) {
-            records.put(owed.toByteArray());
-            owed.reset();
+        if (pending.size() > 0) {
+            records.put(pending.toByteArray());
+            pending.reset();
         }
         while (true) {
             SSLEngineResult result = engine.wrap(sources, records);
@@ -74,13 +74,13 @@ final class TlsWriter {
      * Generates the response to a key update, without which the engine stops reading. It is sent with the next data, because two readers
      * that each blocked on a full socket would deadlock.
      */
-    synchronized void answerLater() throws IOException {
+    synchronized void queueResponse() throws IOException {
         ByteBuffer record = ByteBuffer.allocate(TlsBuffers.RECORD);
         engine.wrap(NOTHING, record);
-        if (owed.size() + record.position() > MAX_OWED) {
+        if (pending.size() + record.position() > MAX_PENDING) {
             throw new SSLException("the peer requested too many key updates");
         }
-        owed.write(record.array(), 0, record.position());
+        pending.write(record.array(), 0, record.position());
     }
 
     static long remaining(ByteBuffer[] buffers) {

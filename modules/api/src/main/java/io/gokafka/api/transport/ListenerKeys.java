@@ -70,10 +70,11 @@ public final class ListenerKeys {
      */
     public List<Listener> read(Settings settings) {
         Map<String, HostPort> listening = settings.get(addresses);
-        Map<String, HostPort> told = settings.get(advertised);
-        told.forEach((name, address) -> checkAdvertised(name, address, listening.keySet()));
+        Map<String, HostPort> advertisedAddresses = settings.get(advertised);
+        advertisedAddresses.forEach((name, address) -> checkAdvertised(name, address, listening.keySet()));
         return listening.entrySet().stream()
-                .map(each -> new Listener(each.getKey(), each.getValue(), Optional.ofNullable(told.get(each.getKey()))))
+                .map(each -> new Listener(
+                        each.getKey(), each.getValue(), Optional.ofNullable(advertisedAddresses.get(each.getKey()))))
                 .toList();
     }
 
