@@ -27,8 +27,10 @@
     <module>modules/objects-file</module>
     <module>modules/objects-s3</module>
     <module>modules/raft</module>
+    <module>modules/jgroups-stack</module>
     <module>modules/jgroups-raft-jpms</module>
     <module>modules/consensus-jgroups</module>
+    <module>modules/consensus-builtin</module>
     <module>modules/transport-grpc-proto</module>
     <module>modules/transport-grpc</module>
     <module>modules/transport-kafka</module>
@@ -317,6 +319,16 @@
       <dependency>
         <groupId>io.gokafka</groupId>
         <artifactId>gokafka-raft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-jgroups-stack</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gokafka</groupId>
+        <artifactId>gokafka-consensus-builtin</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -645,6 +657,7 @@
         <module>verification/harness</module>
         <module>verification/simulation</module>
         <module>verification/fuzz</module>
+        <module>verification/protocol-search</module>
         <module>benchmarks/harness</module>
         <module>benchmarks/jmh</module>
       </modules>

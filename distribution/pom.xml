@@ -43,6 +43,11 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-consensus-builtin</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-consensus-jgroups</artifactId>
       <scope>provided</scope>
     </dependency>
@@ -70,7 +75,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <plugins>storage-file storage-rocksdb consensus-jgroups transport-grpc transport-kafka schema-formats objects-file objects-s3</plugins>
+    <plugins>storage-file storage-rocksdb consensus-jgroups consensus-builtin transport-grpc transport-kafka schema-formats objects-file objects-s3</plugins>
     <!-- The platform in the archive's name; "auto" is that of the JDK. -->
     <image.platform>auto</image.platform>
     <!-- Only the archive for users gets the Javadoc, which no test needs. -->

@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-consensus-builtin</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-consensus-jgroups</artifactId>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>gokafka-consensus-jgroups</artifactId>
-  <name>gokafka: Raft groups over JGroups</name>
+  <name>gokafka: consensus on JGroups-raft</name>
 
   <dependencies>
     <dependency>
@@ -24,6 +24,10 @@
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-jgroups-stack</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>
@@ -41,11 +45,6 @@
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-storage-file</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gokafka</groupId>
-      <artifactId>gokafka-storage-rocksdb</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

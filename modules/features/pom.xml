@@ -68,6 +68,11 @@
     </dependency>
     <dependency>
       <groupId>io.gokafka</groupId>
+      <artifactId>gokafka-consensus-builtin</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gokafka</groupId>
       <artifactId>gokafka-consensus-jgroups</artifactId>
       <scope>test</scope>
     </dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>gokafka-raft</artifactId>
-  <name>gokafka: Raft groups</name>
+  <name>gokafka: Raft code that both consensus plugins share</name>
 
   <dependencies>
     <dependency>
@@ -24,11 +24,6 @@
     <dependency>
       <groupId>io.gokafka</groupId>
       <artifactId>gokafka-tck</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gokafka</groupId>
-      <artifactId>gokafka-storage-file</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -21,7 +21,7 @@ if [ "$kind" = broker ]; then
   # The image's own jars have only this platform's native libraries. RocksDB's libraries for all platforms would triple the size.
   mkdir "$new/boot" "$new/plugins"
   { tr ':' '\n' <"$built/boot.path"; echo; ls "$built"/boot/*.jar; } | sed '/^$/d' | while read -r jar; do cp "$jar" "$new/boot/"; done
-  for plugin in storage-file consensus-jgroups transport-grpc transport-kafka schema-formats objects-file; do
+  for plugin in storage-file consensus-jgroups consensus-builtin transport-grpc transport-kafka schema-formats objects-file; do
     cp -R "$image/plugins/$plugin" "$new/plugins/"
   done
 else

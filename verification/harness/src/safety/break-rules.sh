@@ -25,7 +25,7 @@ search=
 
 list() { for patch in "$here"/*.patch; do echo "$(basename "$patch" .patch): $(field Break "$patch")"; done; }
 field() { sed -n "s/^$1: //p" "$2" | head -n 1; }
-test_line() { if [ -n "$search" ]; then echo 'consensus-jgroups SearchTest#builtinKeepsTheInvariants'; else field Test "$1"; fi; }
+test_line() { if [ -n "$search" ]; then echo 'protocol-search SearchTest#builtinKeepsTheInvariants'; else field Test "$1"; fi; }
 module_of() { # as a folder
     local name
     name=$(test_line "$1" | cut -d' ' -f1)
@@ -131,7 +131,7 @@ with_patch() { # module, Class#method, changed files
             { echo "does not compile"; return; } ;;
     esac
     if [ -n "$search" ]; then # only a violation counts, and an incomplete search does not
-        timeout 180 "$JAVA_HOME/bin/java" $jvm -cp "$scratch/broken:$path" io.gokafka.consensus.jgroups.search.SearchCommand "$(field Search "$patch")" 2>&1 |
+        timeout 180 "$JAVA_HOME/bin/java" $jvm -cp "$scratch/broken:$path" io.gokafka.search.SearchCommand "$(field Search "$patch")" 2>&1 |
             tee -a "$log" | grep '^VIOLATION' >/dev/null && echo red || echo green
         return
     fi

@@ -1,7 +1,6 @@
 /**
- * gokafka's Raft: replicas of a group that replicate a partition's log, elect leaders, and decide what is committed. It knows neither
- * sockets nor files: messages go through a {@link io.gokafka.raft.replica.GroupTransport}, entries and votes are kept by the storage SPI.
- * See {@code docs/development/consensus.md}.
+ * The Raft code that both consensus plugins share: voting and quorum rules, the failure detector, the threads that run the groups, fsync
+ * scheduling, catch-up limits and unclean elections. It knows neither sockets nor files. See {@code docs/development/consensus.md}.
  */
 module io.gokafka.raft {
     requires transitive io.gokafka.api;

@@ -56,8 +56,7 @@ final class LayersTest {
             "io.gokafka.client uses io.gokafka.client.cluster",
             "io.gokafka.client uses io.gokafka.client.consumer",
             "io.gokafka.client uses io.gokafka.client.producer",
-            "io.gokafka.client uses io.gokafka.client.transaction",
-            "io.gokafka.consensus.jgroups.stack uses io.gokafka.consensus.jgroups");
+            "io.gokafka.client uses io.gokafka.client.transaction");
 
     private static final Pattern COMMENT_OR_TEXT =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'\\\\?.'|//[^\\n]*|/\\*.*?\\*/");

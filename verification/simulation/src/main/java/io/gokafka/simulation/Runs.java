@@ -1,6 +1,6 @@
 package io.gokafka.simulation;
 
-import io.gokafka.consensus.jgroups.stack.RpcHeader;
+import io.gokafka.consensus.stack.RpcHeader;
 import io.gokafka.simulation.invariant.Violation;
 import io.gokafka.simulation.loader.SimulationLoader;
 import java.util.Set;

@@ -19,7 +19,7 @@ import io.gokafka.broker.partition.replica.Background;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.partition.write.PartitionServices;
 import io.gokafka.broker.topic.TopicConfig;
-import io.gokafka.consensus.jgroups.library.JGroupsRaftProvider;
+import io.gokafka.consensus.jgroups.JGroupsRaftProvider;
 import io.gokafka.microbenchmarks.ClientBatches;
 import io.gokafka.microbenchmarks.Measured;
 import io.gokafka.microbenchmarks.Stored;

@@ -9,7 +9,7 @@ import io.gokafka.api.consensus.ConsensusContext;
 import io.gokafka.api.consensus.Durability;
 import io.gokafka.api.consensus.GroupSpec;
 import io.gokafka.api.consensus.ReplicaGroup;
-import io.gokafka.consensus.jgroups.library.JGroupsRaftProvider;
+import io.gokafka.consensus.jgroups.JGroupsRaftProvider;
 import io.gokafka.microbenchmarks.Stored;
 import io.gokafka.tck.consensus.Await;
 import io.gokafka.tck.consensus.TestCluster;

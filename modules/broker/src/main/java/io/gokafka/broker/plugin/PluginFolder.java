@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class PluginFolder implements PluginSource {
     /** Opening these directories on every search would slow down every startup. */
     private static final Set<String> SHIPPED = Set.of(
+            "consensus-builtin",
             "consensus-jgroups",
             "objects-file",
             "objects-s3",

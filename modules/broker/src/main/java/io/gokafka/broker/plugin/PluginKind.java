@@ -8,6 +8,7 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
 import io.gokafka.broker.extension.BrokerFeature;
+import java.util.Map;
 
 /** The kinds of plugins. */
 public enum PluginKind {
@@ -25,6 +26,9 @@ public enum PluginKind {
     /** A feature that is not part of gokafka. A broker runs every installed feature. */
     FEATURE("feature", "feature", BrokerFeature.class);
 
+    private static final Map<String, String> SHIPPED_CONSENSUS =
+            Map.of("jgroups-raft", "consensus-jgroups", "jgroups", "consensus-builtin");
+
     private final String title;
     private final String folderPrefix;
     private final Class<?> spi;
@@ -35,9 +39,18 @@ public enum PluginKind {
         this.spi = spi;
     }
 
-    /** The directory that is searched first for a plugin with this name. */
+    /** The conventional directory of a plugin with this name. */
     String folderName(String pluginName) {
         return folderPrefix + "-" + pluginName;
+    }
+
+    /**
+     * Whether this directory is searched first for a plugin with this name. The directories of the two shipped consensus plugins differ from
+     * their names, which are stored in data directories.
+     */
+    boolean isExpectedIn(String folder, String pluginName) {
+        return folder.equals(folderName(pluginName))
+                || (this == CONSENSUS && folder.equals(SHIPPED_CONSENSUS.get(pluginName)));
     }
 
     Class<?> spi() {

@@ -304,10 +304,8 @@ public final class Plugins implements PluginLookup {
     }
 
     private FoundPlugin find(PluginKind kind, String name) {
-        String likely = kind.folderName(name);
         Stream<PluginSource> first = Stream.concat(
-                Stream.of(builtIn),
-                folders.stream().filter(folder -> folder.name().equals(likely)));
+                Stream.of(builtIn), folders.stream().filter(folder -> kind.isExpectedIn(folder.name(), name)));
         List<FoundPlugin> found = named(first.flatMap(source -> source.plugins(kind).stream()), name);
         return found.isEmpty() ? findAnywhere(kind, name) : only(found);
     }

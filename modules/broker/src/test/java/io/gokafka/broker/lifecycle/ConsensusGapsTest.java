@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gokafka.api.consensus.ConsensusAbility;
 import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.plugin.Plugins;
-import io.gokafka.consensus.jgroups.JGroupsConsensusProvider;
+import io.gokafka.consensus.builtin.BuiltinProvider;
 import io.gokafka.tck.consensus.BareConsensusProvider;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +17,7 @@ final class ConsensusGapsTest {
     /** Found by {@code META-INF/services}. */
     public static final class Bare extends BareConsensusProvider {
         public Bare() {
-            super(new JGroupsConsensusProvider());
+            super(new BuiltinProvider());
         }
     }
 

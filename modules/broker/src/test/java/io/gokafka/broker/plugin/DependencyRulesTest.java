@@ -27,6 +27,7 @@ final class DependencyRulesTest {
     private static final String API = "io.gokafka.api";
     private static final String COMMON = "io.gokafka.common";
     private static final String RAFT = "io.gokafka.raft";
+    private static final String JGROUPS_STACK = "io.gokafka.consensus.stack";
 
     /** A module's name, and what it requires. */
     private static final Map<String, Set<String>> REQUIRED = new TreeMap<>();
@@ -83,6 +84,7 @@ final class DependencyRulesTest {
                             other.equals(API)
                                     || other.equals(COMMON)
                                     || other.equals(RAFT)
+                                    || other.equals(JGROUPS_STACK)
                                     || other.startsWith(plugin + ".")
                                     || knowsNothing(other),
                             plugin + " depends on " + other));

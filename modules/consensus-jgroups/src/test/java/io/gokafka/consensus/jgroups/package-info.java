@@ -1,4 +1,4 @@
-/** Tests of the consensus plugin. */
+/** Tests of the plugin on JGroups-raft. */
 @NullMarked
 package io.gokafka.consensus.jgroups;
 

@@ -1,4 +1,4 @@
-/** The messages between the replicas of a group, and their wire format. */
+/** Raft messages and their wire format. The built-in engine uses all of them, and the default plugin those for recovery and throttling. */
 @NullMarked
 package io.gokafka.raft.message;
 

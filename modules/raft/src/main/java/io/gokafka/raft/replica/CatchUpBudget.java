@@ -97,7 +97,7 @@ public final class CatchUpBudget {
     }
 
     /** A quarter of the heap, or less for a heap below 256 MiB, because a broker needs its first 64 MiB for other things. */
-    static long shareOf(long heapBytes) {
+    public static long shareOf(long heapBytes) {
         return Math.min(heapBytes / 4, Math.max(4 << 20, (heapBytes - (64 << 20)) / 3));
     }
 
@@ -109,7 +109,7 @@ public final class CatchUpBudget {
     }
 
     /** Counts the growth of a {@link TailCache}; negative when the cache shrinks. */
-    void cached(long bytes) {
+    public void cached(long bytes) {
         cached.add(bytes);
     }
 
@@ -134,12 +134,12 @@ public final class CatchUpBudget {
     }
 
     /** Whether all groups together have too many uncommitted bytes. Each {@link ByteBudget} then lowers its limit. */
-    boolean hasTooMuchInFlight() {
+    public boolean hasTooMuchInFlight() {
         return inFlight.available() < 0;
     }
 
     /** Whether the caches of all groups together are over their limit, in which case lagging replicas must be served from disk. */
-    boolean cachesTooMuch() {
+    public boolean cachesTooMuch() {
         return cached.available() < 0;
     }
 

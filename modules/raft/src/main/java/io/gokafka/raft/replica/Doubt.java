@@ -76,7 +76,7 @@ public final class Doubt {
     }
 
     /** Whether a pre-vote request is such a poll, rather than the start of an election. */
-    static boolean isPoll(RaftMessage.VoteRequest request) {
+    public static boolean isPoll(RaftMessage.VoteRequest request) {
         return request.term() < 0;
     }
 

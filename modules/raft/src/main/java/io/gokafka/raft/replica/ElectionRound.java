@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param unanswered how many requests of this round each voter has not answered
  * @param ofFirstCount present only in a recount: per voter, how many upcoming responses may still belong to the first count
  */
-record ElectionRound(
+public record ElectionRound(
         Kind kind,
         long term,
         Optional<BrokerId> wished,
@@ -37,7 +37,8 @@ record ElectionRound(
     /** How many times a silent voter is asked before the round is abandoned. */
     private static final int MAX_ASKED = 4;
 
-    ElectionRound(Kind kind, long term, Optional<BrokerId> wished, Set<BrokerId> asked) {
+    /** A round without responses. */
+    public ElectionRound(Kind kind, long term, Optional<BrokerId> wished, Set<BrokerId> asked) {
         this(kind, term, wished, asked, new HashMap<>(), new AtomicInteger(), new HashMap<>(), Optional.empty());
     }
 
@@ -45,7 +46,7 @@ record ElectionRound(
      * Whether the votes must be collected again; see {@link VoteRules#needsRecount}. Not if the coordinator is the leader, whose term has
      * ended.
      */
-    boolean needsRecount(BrokerId winner, BrokerId organizer) {
+    public boolean needsRecount(BrokerId winner, BrokerId organizer) {
         return kind == Kind.VOTE
                 && wished.isEmpty()
                 && ofFirstCount.isEmpty()
@@ -54,7 +55,7 @@ record ElectionRound(
     }
 
     /** The recount round, which asks the voters that responded once more and keeps only the coordinator's own vote. */
-    ElectionRound recount(BrokerId organizer) {
+    public ElectionRound recount(BrokerId organizer) {
         Set<BrokerId> again = new HashSet<>(asked);
         again.retainAll(responses.keySet());
         Map<BrokerId, RaftMessage.VoteResponse> own = new HashMap<>(responses);
@@ -64,13 +65,13 @@ record ElectionRound(
     }
 
     /** The request for a voter, which the caller sends. */
-    RaftMessage.VoteRequest requestFor(BrokerId voter) {
+    public RaftMessage.VoteRequest requestFor(BrokerId voter) {
         unanswered.merge(voter, 1, Integer::sum);
         return new RaftMessage.VoteRequest(term, kind);
     }
 
     /** Records a response, unless it may have been sent before the recount began. */
-    void take(BrokerId voter, RaftMessage.VoteResponse response) {
+    public void take(BrokerId voter, RaftMessage.VoteResponse response) {
         boolean isOutdated = ofFirstCount.isPresent() && countDown(ofFirstCount.get(), voter);
         if (!isOutdated) {
             var _ = countDown(unanswered, voter);
@@ -85,18 +86,19 @@ record ElectionRound(
         return hadAny;
     }
 
-    boolean complete() {
+    /** Whether every voter that was asked has responded. */
+    public boolean complete() {
         return responses.keySet().containsAll(asked);
     }
 
     /** Whether the chosen successor was asked and has not answered yet. */
-    boolean awaitsWished() {
+    public boolean awaitsWished() {
         return wished.filter(w -> asked.contains(w) && !responses.containsKey(w))
                 .isPresent();
     }
 
     /** Whether to resend to the silent voters, in case the request or the response was lost. */
-    boolean isWorthAsking() {
+    public boolean isWorthAsking() {
         return wished.isEmpty()
                 && !complete()
                 && times.get() < MAX_ASKED
@@ -104,7 +106,7 @@ record ElectionRound(
     }
 
     /** A leader that one of the voters can reach. */
-    Optional<BrokerId> knownLeader() {
+    public Optional<BrokerId> knownLeader() {
         for (RaftMessage.VoteResponse response : responses.values()) {
             if (response.verdict() == Verdict.LED) {
                 return response.leader();
@@ -113,12 +115,13 @@ record ElectionRound(
         return Optional.empty();
     }
 
-    Map<BrokerId, VoteRules.Answer> answers() {
+    /** The responses so far, as the input of {@link VoteRules}. */
+    public Map<BrokerId, VoteRules.Answer> answers() {
         return answers(responses);
     }
 
     /** Converts responses to the input of {@link VoteRules}. */
-    static Map<BrokerId, VoteRules.Answer> answers(Map<BrokerId, RaftMessage.VoteResponse> responses) {
+    public static Map<BrokerId, VoteRules.Answer> answers(Map<BrokerId, RaftMessage.VoteResponse> responses) {
         Map<BrokerId, VoteRules.Answer> answers = new HashMap<>();
         responses.forEach((voter, b) -> answers.put(voter, new VoteRules.Answer(b.verdict(), b.end(), b.voters())));
         return answers;

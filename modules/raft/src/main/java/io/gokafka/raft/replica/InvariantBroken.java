@@ -1,10 +1,10 @@
 package io.gokafka.raft.replica;
 
 /** A Raft invariant was violated. Continuing could lose data, so the replica stops. */
-final class InvariantBroken extends RuntimeException {
+public final class InvariantBroken extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    InvariantBroken(String message) {
+    public InvariantBroken(String message) {
         super(message);
     }
 }

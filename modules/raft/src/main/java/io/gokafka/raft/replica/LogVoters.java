@@ -24,7 +24,7 @@ public record LogVoters(GroupSpec spec, PartitionLog log, SnapshotStore snapshot
         return latest(snapshots.load());
     }
 
-    List<BrokerId> latest(Optional<Snapshot> snapshot) {
+    public List<BrokerId> latest(Optional<Snapshot> snapshot) {
         List<TermStart> terms = log.terms();
         long lastTerm = log.bounds().lastTerm();
         boolean logIsNewer = snapshot.isEmpty() || snapshot.get().term() <= lastTerm;

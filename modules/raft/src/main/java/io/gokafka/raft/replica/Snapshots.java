@@ -14,7 +14,7 @@ public final class Snapshots {
         this(store, store.load());
     }
 
-    Snapshots(SnapshotStore store, Optional<Snapshot> stored) {
+    public Snapshots(SnapshotStore store, Optional<Snapshot> stored) {
         this.store = store;
         index = stored.map(Snapshot::index).orElse(0L);
     }

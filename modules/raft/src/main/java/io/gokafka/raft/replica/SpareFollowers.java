@@ -19,7 +19,7 @@ import java.util.List;
  * @param <F> the engine's state for one follower
  */
 public final class SpareFollowers<F extends SpareFollowers.Follower> {
-    static final Duration PERIOD = Duration.ofMillis(50);
+    public static final Duration PERIOD = Duration.ofMillis(50);
     private static final int MAX_BYTES = 512 << 10;
 
     /** A follower as its leader sees it. */

@@ -89,7 +89,7 @@ public final class ThrottledCopy {
     }
 
     /** Whether the last message reached the end of the log as it was before that message was read. */
-    boolean hasReachedEnd() {
+    public boolean hasReachedEnd() {
         return hasReachedEnd;
     }
 

@@ -185,7 +185,7 @@ public final class UncleanElection {
      * Whether the best log is certain to have every committed entry, because each majority of its voters includes one that responded. A
      * voter counts only if it is still in that log's last term, since the leader of a later term may have changed the voters.
      */
-    static boolean hasAllCommitted(Map<BrokerId, RaftMessage.VoteResponse> responses) {
+    public static boolean hasAllCommitted(Map<BrokerId, RaftMessage.VoteResponse> responses) {
         RaftMessage.VoteResponse best = Objects.requireNonNull(responses.get(leader(responses)));
         return !Quorum.isMajority(best.voters(), voter -> {
             RaftMessage.VoteResponse answer = responses.get(voter);

@@ -1,4 +1,4 @@
-/** One replica of one group: the driver around the rules, and the roles that it plays. */
+/** The parts that both plugins build a replica from: its thread, fsyncs, snapshots, throttles and recovery. */
 @NullMarked
 package io.gokafka.raft.replica;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class GroupLoopTest {
     private final List<String> done = new ArrayList<>();
     private final Queue<Runnable> threads = new ArrayDeque<>();
-    private final Bench clock = Bench.voter();
+    private final ManualTimers clock = new ManualTimers();
     private final GroupLoop loop = new GroupLoop(threads::add, clock);
 
     private PendingSync sync(String name, boolean shares, Runnable meanwhile) {

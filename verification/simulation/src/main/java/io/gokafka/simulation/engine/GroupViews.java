@@ -1,10 +1,10 @@
 package io.gokafka.simulation.engine;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.raft.replica.RaftReplica;
+import io.gokafka.raft.builtin.RaftReplica;
+import io.gokafka.raft.builtin.ViewDecision;
+import io.gokafka.raft.builtin.ViewDecision.Member;
 import io.gokafka.raft.rules.GroupView;
-import io.gokafka.raft.rules.ViewDecision;
-import io.gokafka.raft.rules.ViewDecision.Member;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class GroupViews {
         passUp();
     }
 
-    /** See {@link io.gokafka.raft.replica.GroupTransport#replicas}. */
+    /** See {@link io.gokafka.raft.builtin.GroupTransport#replicas}. */
     void replicas(List<BrokerId> now) {
         if (!now.equals(replicas)) {
             replicas = now;
@@ -44,7 +44,7 @@ final class GroupViews {
         }
     }
 
-    /** See {@link io.gokafka.raft.replica.GroupTransport#leaderIs}. */
+    /** See {@link io.gokafka.raft.builtin.GroupTransport#leaderIs}. */
     void leaderIs(Optional<BrokerId> now) {
         leader = now.map(view::get);
     }

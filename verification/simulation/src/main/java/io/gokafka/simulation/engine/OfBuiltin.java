@@ -1,9 +1,9 @@
 package io.gokafka.simulation.engine;
 
 import io.gokafka.api.BrokerId;
+import io.gokafka.raft.builtin.GroupTransport;
+import io.gokafka.raft.builtin.RaftReplica;
 import io.gokafka.raft.message.RaftMessage;
-import io.gokafka.raft.replica.GroupTransport;
-import io.gokafka.raft.replica.RaftReplica;
 import io.gokafka.raft.replica.ReplicaOptions;
 import java.nio.ByteBuffer;
 import java.time.Duration;

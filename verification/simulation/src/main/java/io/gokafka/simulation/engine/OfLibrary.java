@@ -1,10 +1,10 @@
 package io.gokafka.simulation.engine;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.consensus.jgroups.library.LibraryMessages;
-import io.gokafka.consensus.jgroups.library.LibraryReplica;
-import io.gokafka.consensus.jgroups.library.Network;
-import io.gokafka.consensus.jgroups.stack.RaftIds;
+import io.gokafka.consensus.jgroups.LibraryMessages;
+import io.gokafka.consensus.jgroups.LibraryReplica;
+import io.gokafka.consensus.jgroups.Network;
+import io.gokafka.consensus.stack.RaftIds;
 import io.gokafka.raft.replica.ReplicaOptions;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,0 +1,53 @@
+package io.gokafka.consensus.builtin;
+
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigKey;
+import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusContext;
+import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.security.Security;
+import io.gokafka.consensus.stack.JGroupsSettings;
+import io.gokafka.consensus.stack.MainChannel;
+import io.gokafka.consensus.stack.PeerCalls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** The built-in engine: {@code consensus=builtin}. Its stored name is {@code jgroups}, after the library that carries its messages. */
+public final class BuiltinProvider implements ConsensusProvider {
+    private static final String NAME = "jgroups";
+
+    /** For {@link java.util.ServiceLoader}. */
+    public BuiltinProvider() {}
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public List<ConfigKey<?>> settings() {
+        return JGroupsSettings.keys(NAME);
+    }
+
+    @Override
+    public Map<String, List<String>> settingAliases() {
+        return JGroupsSettings.aliases(NAME);
+    }
+
+    @Override
+    public Consensus start(ConsensusContext context) {
+        JGroupsSettings settings = JGroupsSettings.of(NAME, context);
+        return new BuiltinConsensus(context, settings, MainChannel.start(context, settings));
+    }
+
+    @Override
+    public boolean awaitPeer(HostPort bindAddress, Security security, Duration atMost) {
+        return PeerCalls.await(bindAddress, security, atMost);
+    }
+
+    @Override
+    public boolean supportsSecurity() {
+        return true;
+    }
+}

@@ -1,0 +1,19 @@
+package io.gokafka.consensus.builtin;
+
+import io.gokafka.api.consensus.ConsensusProvider;
+import io.gokafka.api.storage.StorageProvider;
+import org.junit.jupiter.api.Tag;
+
+/** The plugin over one database, which all groups of a broker share. */
+@Tag("long")
+class BuiltinContractOnRocksTest extends ShippedContract {
+    @Override
+    protected ConsensusProvider consensus() {
+        return new BuiltinProvider();
+    }
+
+    @Override
+    protected StorageProvider storage() {
+        return StoragePlugins.named("rocksdb");
+    }
+}

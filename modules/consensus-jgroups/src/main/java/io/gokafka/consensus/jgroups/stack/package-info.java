@@ -1,5 +1,0 @@
-/** The JGroups stack that both consensus plugins use: transport, discovery, protocols, headers and addresses. */
-@NullMarked
-package io.gokafka.consensus.jgroups.stack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests. */
-@NullMarked
-package io.gokafka.consensus.jgroups.stack;
-
-import org.jspecify.annotations.NullMarked;

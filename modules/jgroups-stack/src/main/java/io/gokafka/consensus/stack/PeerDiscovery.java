@@ -1,0 +1,147 @@
+package io.gokafka.consensus.stack;
+
+import io.gokafka.api.BrokerId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.Message;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.View;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.PingHeader;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.util.Responses;
+import org.jgroups.util.Tuple;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Discovery restricted to the peers in an {@link AddressBook}. Returns immediately if there is no address to probe.
+ *
+ * <p><b>Threading.</b> JGroups' threads.
+ */
+final class PeerDiscovery extends TCPPING {
+    private static final short ID_OF_TCPPING = ClassConfigurator.getProtocolId(TCPPING.class);
+
+    /** The timeout of the initial discovery. Peers that miss it are presumed down, so that a broker starting alone is not held up. */
+    private static final int FIRST_LOOK_MS = 250;
+
+    /** A settled cluster runs only one in this many of MERGE3's periodic discoveries. */
+    private static final int SETTLED_SHARE = 8;
+
+    private final AtomicInteger skipped = new AtomicInteger();
+    private final CountDownLatch bound = new CountDownLatch(1);
+    private final BrokerId self;
+    private final AddressBook book;
+    private final QuietTcp tcp;
+    private final LongSupplier nanoTime;
+    private final Executor afterLook;
+
+    PeerDiscovery(BrokerId self, AddressBook book, QuietTcp tcp) {
+        this(self, book, tcp, System::nanoTime, check -> {
+            var _ = tcp.getTimer().schedule(check, FIRST_LOOK_MS, TimeUnit.MILLISECONDS);
+        });
+    }
+
+    /** The executor runs each task after {@link #FIRST_LOOK_MS}. */
+    PeerDiscovery(BrokerId self, AddressBook book, QuietTcp tcp, LongSupplier nanoTime, Executor afterLook) {
+        this.self = self;
+        this.book = book;
+        this.tcp = tcp;
+        this.nanoTime = nanoTime;
+        this.afterLook = afterLook;
+        setId(ID_OF_TCPPING);
+        initial_hosts_set_programmatically = true;
+        setPortRange(0);
+    }
+
+    /** Counted down once the transport has bound its address and joining begins. */
+    CountDownLatch bound() {
+        return bound;
+    }
+
+    @Override
+    public @Nullable Object down(Event event) {
+        if (event.getType() == Event.FIND_MBRS_ASYNC && isSettled() && skipped.incrementAndGet() % SETTLED_SHARE != 0) {
+            return null;
+        }
+        Object result = super.down(event);
+        if (event.getType() == Event.ADD_PHYSICAL_ADDRESS) {
+            Tuple<Address, @Nullable PhysicalAddress> told = event.getArg();
+            note(told.val1(), told.val2());
+        }
+        if (event.getType() == Event.CONNECT) {
+            bound.countDown();
+        }
+        return result;
+    }
+
+    /** Whether every peer is in JGroups' view and reachable, so that nobody is joining, leaving or cut off. */
+    boolean isSettled() {
+        return book.isComplete(present()) && book.isComplete(tcp.events().reachable());
+    }
+
+    private void note(Address member, @Nullable PhysicalAddress address) {
+        if (address != null) {
+            RaftIds.brokerOf(member).filter(b -> !b.equals(self)).ifPresent(b -> book.told(b, address));
+            tcp.events().met(member);
+        }
+    }
+
+    @Override
+    protected @Nullable Object handle(PingHeader header, Message message) {
+        return book.isOwnKnown() ? super.handle(header, message) : null;
+    }
+
+    @Override
+    public void findMembers(List<Address> members, boolean initialDiscovery, Responses responses) {
+        Set<PhysicalAddress> asked = book.toAsk(present());
+        tcp.retainAsked(asked);
+        if (asked.isEmpty()) {
+            responses.done();
+            return;
+        }
+        initial_hosts = asked;
+        clearDynamicHostList(); // the inherited list keeps each address that a peer ever had
+        super.findMembers(members, initialDiscovery, responses);
+        if (initialDiscovery) {
+            endFirstLook(responses, nanoTime.getAsLong() + PeerHandshakes.ALLOWANCE.toNanos(), tcp.connectsByTls());
+        }
+    }
+
+    /**
+     * Ends the initial discovery after {@link #FIRST_LOOK_MS}. A TLS handshake extends it, so that the peer still has that long to respond
+     * afterwards. Otherwise this broker would form its own view, which would have to be merged later.
+     *
+     * @param latest the {@link #nanoTime} after which discovery is no longer extended
+     * @param wasShakingHands whether a handshake may have been under way since the previous check
+     */
+    private void endFirstLook(Responses responses, long latest, boolean wasShakingHands) {
+        Runnable check = () -> {
+            boolean isShakingHands = tcp.handshakes().isAnyUnderWay();
+            if ((isShakingHands || wasShakingHands) && nanoTime.getAsLong() - latest < 0) {
+                endFirstLook(responses, latest, isShakingHands);
+            } else {
+                responses.done();
+            }
+        };
+        afterLook.execute(check);
+    }
+
+    private Set<BrokerId> present() {
+        Set<BrokerId> present = new HashSet<>();
+        View now = view;
+        if (now != null) {
+            for (Address member : now.getMembersRaw()) {
+                RaftIds.brokerOf(member).ifPresent(present::add);
+            }
+        }
+        return present;
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests. */
+@NullMarked
+package io.gokafka.consensus.stack;
+
+import org.jspecify.annotations.NullMarked;
