@@ -8,7 +8,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 
 /**
@@ -19,17 +18,11 @@ record CurrentMetadata(ClusterCaller cluster) {
     /** For a leader, and again for the leader's entries. A link that is refused has time to ask another broker. */
     private static final Duration WAIT = Duration.ofSeconds(3);
 
-    /** Below this level, the metadata's leader may be of a version that does not know the question. */
-    boolean canBeConfirmed() {
-        return cluster.image().level().includes(FeatureLevel.STANDBY);
-    }
-
     /** Answers the kind {@link ExportState#METADATA}. Another broker gets the committed index, and a client gets no data. */
     byte[] export(RequestContext reader) throws InterruptedException {
         if (cluster.kernel().leader().isBroker(reader)) {
             return new ByteWriter().number(confirmedHere()).toBytes();
         }
-        cluster.image().level().require(FeatureLevel.STANDBY, "confirmed exports");
         await();
         return new byte[0];
     }

@@ -8,7 +8,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.Kernel;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +44,6 @@ public final class PortableStates {
         kernel.router()
                 .addBlocking(ExportState.class, (request, reader) -> new ExportState.Result(export(request, reader)));
         kernel.router().addBlocking(ImportState.class, (request, sender) -> {
-            metadata.image().level().require(FeatureLevel.STANDBY, "state imports");
             named(request.kind()).store(request, sender);
             return new ImportState.Result();
         });
@@ -56,7 +54,7 @@ public final class PortableStates {
             return current.export(reader);
         }
         PortableState<?> state = named(request.kind());
-        if (state.readsMetadata() && current.canBeConfirmed()) {
+        if (state.readsMetadata()) {
             current.await();
         }
         return state.export(request.part(), reader);

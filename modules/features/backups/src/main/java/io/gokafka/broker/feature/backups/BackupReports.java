@@ -7,7 +7,6 @@ import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.contract.BackupsReport;
 import io.gokafka.broker.http.Exposition;
 import io.gokafka.broker.metadata.ClusterImage;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -39,10 +38,6 @@ record BackupReports(Supplier<ClusterImage> image, BackupSchedule schedule, Inst
         } else if (isOverdue(made)) {
             attention.add(
                     "The last backup is more than two intervals old. Run 'gokafka backups status' to see whether a new one is in progress.");
-        }
-        if (schedule.interval().isPositive() && !image.get().level().includes(FeatureLevel.BACKUPS)) {
-            attention.add("Backups require feature level " + FeatureLevel.BACKUPS.number()
-                    + ". Finish the upgrade to enable them.");
         }
         now.runningRestore()
                 .ifPresent(

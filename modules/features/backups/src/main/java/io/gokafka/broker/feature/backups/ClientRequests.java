@@ -27,13 +27,11 @@ import io.gokafka.broker.feature.backups.store.Archive;
 import io.gokafka.broker.feature.backups.store.Archives.Work;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
-import io.gokafka.broker.feature.backups.store.Uploaded;
 import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.RequestRouter;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.List;
@@ -52,9 +50,7 @@ record ClientRequests(
 
     void addTo(RequestRouter router) {
         router.addBlocking(
-                DescribeBackups.class,
-                (request, client) ->
-                        hasLevel() ? onLeader(request, client, ANSWER_TIMEOUT, this::describe) : describe());
+                DescribeBackups.class, (request, client) -> onLeader(request, client, ANSWER_TIMEOUT, this::describe));
         router.addBlocking(
                 CreateBackup.class,
                 (request, client) -> change(request, client, ANSWER_TIMEOUT, () -> create(request)));
@@ -64,21 +60,17 @@ record ClientRequests(
         router.addBlocking(
                 VerifyBackup.class,
                 (request, _) -> withStore(() -> reading(request.store()).verify(request)));
-        router.addBlocking(RestoreBackup.class, (request, client) -> {
-            if (request.hasExtendedOptions() || Uploaded.isMeant(request.backup())) {
-                requireStores();
-            }
-            return change(
-                    request,
-                    client,
-                    StoreChecks.STORE_TIMEOUT,
-                    () -> new RestoreBackup.Result(checks().begin(checked(request))));
-        });
-        router.addBlocking(CheckRestore.class, (request, client) -> {
-            requireStores();
-            return onLeader(
-                    request, client, StoreChecks.STORE_TIMEOUT, () -> checks().check(checked(request.restore())));
-        });
+        router.addBlocking(
+                RestoreBackup.class,
+                (request, client) -> change(
+                        request,
+                        client,
+                        StoreChecks.STORE_TIMEOUT,
+                        () -> new RestoreBackup.Result(checks().begin(checked(request)))));
+        router.addBlocking(
+                CheckRestore.class,
+                (request, client) -> onLeader(
+                        request, client, StoreChecks.STORE_TIMEOUT, () -> checks().check(checked(request.restore()))));
         router.addBlocking(DescribeBackupContent.class, (request, _) -> withStore(() -> content(request)));
         router.addBlocking(
                 CancelRestore.class,
@@ -93,10 +85,6 @@ record ClientRequests(
 
     private ClusterCaller cluster() {
         return parts.cluster();
-    }
-
-    private boolean hasLevel() {
-        return cluster().image().level().includes(FeatureLevel.BACKUPS);
     }
 
     private BackupReading reading(String store) throws InterruptedException {
@@ -146,19 +134,6 @@ record ClientRequests(
         return new BackupContent(point, parts.states()).page(request.fromGroup());
     }
 
-    /** Comes before a request is passed on, because a leader of an earlier version would ignore the options. */
-    private void requireStores() throws InterruptedException {
-        requireLevel(
-                FeatureLevel.STORES,
-                "the 'uploaded' backup, --dry-run, --exclude-topics, --skip-missing and --replace");
-    }
-
-    /** A new cluster raises its level within seconds. */
-    private void requireLevel(FeatureLevel level, String what) throws InterruptedException {
-        var _ = cluster().kernel().metadata().await(image -> image.level().includes(level), Duration.ofSeconds(3));
-        cluster().image().level().require(level, what);
-    }
-
     private RestoreChecks checks() {
         return new RestoreChecks(parts, settings.schedule(), ownStore);
     }
@@ -194,13 +169,11 @@ record ClientRequests(
     /** Does the work if this broker leads the metadata; otherwise passes the request on, once. */
     private <R extends Response> R onLeader(Request<R> request, RequestContext client, Duration timeout, Work<R> work)
             throws InterruptedException {
-        requireLevel(FeatureLevel.BACKUPS, "backups");
         return cluster().onLeader(request, client, timeout, _ -> withStore(work));
     }
 
     private <R extends Response> R change(Request<R> request, RequestContext client, Duration timeout, Work<R> work)
             throws InterruptedException {
-        requireLevel(FeatureLevel.BACKUPS, "backups");
         return cluster().changeOnLeader(request, client, timeout, _ -> withStore(work));
     }
 

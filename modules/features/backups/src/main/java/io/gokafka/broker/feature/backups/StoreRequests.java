@@ -10,17 +10,15 @@ import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.backups.store.StoreChecks;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.RequestRouter;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
 
 /** Answers {@link ClaimStore}. Safe for use by several threads. */
 record StoreRequests(ClusterCaller cluster, StoreGuard guard) {
     void addTo(RequestRouter router) {
-        router.addBlocking(ClaimStore.class, (request, client) -> {
-            cluster.image().level().require(FeatureLevel.STORES, "object store identities");
-            return cluster.changeOnLeader(request, client, StoreChecks.STORE_TIMEOUT, _ -> claim());
-        });
+        router.addBlocking(
+                ClaimStore.class,
+                (request, client) -> cluster.changeOnLeader(request, client, StoreChecks.STORE_TIMEOUT, _ -> claim()));
     }
 
     private ClaimStore.Result claim() throws InterruptedException {

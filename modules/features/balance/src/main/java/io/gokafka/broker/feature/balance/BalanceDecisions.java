@@ -14,7 +14,6 @@ import io.gokafka.broker.feature.balance.plan.Plan.Step;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.Placement;
 import io.gokafka.broker.metadata.ClusterRecord;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,6 @@ final class BalanceDecisions {
     private BalanceDecisions() {}
 
     static List<ClusterRecord> alter(ClusterImage image, AlterBalance request) {
-        requireLevel(image);
         Mode wanted = request.pause() ? Mode.PAUSED : Mode.ON;
         return BalanceImage.of(image).mode() == wanted
                 ? List.of()
@@ -33,7 +31,6 @@ final class BalanceDecisions {
     }
 
     static List<ClusterRecord> pin(ClusterImage image, PinPartitions request) {
-        requireLevel(image);
         ClusterImage.Topic topic = image.topic(request.topic())
                 .orElseThrow(() -> new RequestException(
                         ErrorCode.UNKNOWN_TOPIC,
@@ -59,15 +56,10 @@ final class BalanceDecisions {
     }
 
     static List<ClusterRecord> drain(ClusterImage image, DrainBroker request) {
-        requireLevel(image);
         BrokerId id = request.id();
         image.requireBroker(id);
         boolean isDrained = BalanceImage.of(image).drained().contains(id);
         return isDrained == request.cancel() ? List.of(new ClusterRecord.DrainSet(id, !request.cancel())) : List.of();
-    }
-
-    static void requireLevel(ClusterImage image) {
-        image.level().require(FeatureLevel.OPERATIONS, "rebalancing, repair and draining");
     }
 
     /** Marks brokers as lost, unless an operator has paused repair, or has drained or removed them meanwhile. */

@@ -16,7 +16,6 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.request.RequestRouter;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,7 @@ record BalanceHandlers(Kernel kernel, BalanceJob job) {
     /** See {@link io.gokafka.broker.feature.contract.BalanceReport}. */
     Optional<DescribeBalance.Result> report() throws InterruptedException {
         Optional<BrokerId> leader = kernel.metadata().leader();
-        if (leader.isEmpty() || !kernel.directory().level().includes(FeatureLevel.OPERATIONS)) {
+        if (leader.isEmpty()) {
             return Optional.empty();
         }
         try {

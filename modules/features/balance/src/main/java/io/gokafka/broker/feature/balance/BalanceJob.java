@@ -8,7 +8,6 @@ import io.gokafka.broker.feature.balance.metadata.BalanceImage;
 import io.gokafka.broker.feature.balance.plan.Plan;
 import io.gokafka.broker.feature.balance.plan.Planner;
 import io.gokafka.broker.metadata.ClusterImage;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
@@ -40,7 +39,7 @@ final class BalanceJob {
         if (role == ClusterAccess.Role.FOLLOWER) {
             balancer = null;
             progress = Progress.NONE;
-        } else if (role == ClusterAccess.Role.LEADER && cluster.image().level().includes(FeatureLevel.OPERATIONS)) {
+        } else if (role == ClusterAccess.Role.LEADER) {
             Balancer running = balancer == null ? new Balancer(cluster, settings, nanos) : balancer;
             balancer = running;
             progress = running.pass();
@@ -55,7 +54,6 @@ final class BalanceJob {
     /** The state as of the last pass. For the metadata's leader. */
     DescribeBalance.Result describe() {
         ClusterImage image = cluster.image();
-        BalanceDecisions.requireLevel(image);
         Progress last = progress;
         return last.describe(BalanceImage.of(image), isAtRest(last, image), last.left(), List.of());
     }
@@ -77,7 +75,6 @@ final class BalanceJob {
 
     private DescribeBalance.Result plan() throws InterruptedException {
         ClusterImage image = cluster.image();
-        BalanceDecisions.requireLevel(image);
         Progress last = progress;
         Members members = members(last, image);
         BrokerStats stats = cluster.ask(members.alive());

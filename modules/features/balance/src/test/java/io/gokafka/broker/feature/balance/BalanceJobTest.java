@@ -19,6 +19,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.Placement;
 import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.metadata.Records;
 import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.Collections;
@@ -82,9 +83,12 @@ final class BalanceJobTest {
 
     @Test
     void anUpgradedClusterMovesNothingUntilItIsAskedTo() throws InterruptedException {
-        IntStream.rangeClosed(1, 3).forEach(number -> join(number, FeatureLevel.RACKS));
+        // The log of a cluster that predates feature levels registers its brokers before it raises the level.
+        IntStream.rangeClosed(1, 3).forEach(number -> {
+            cluster.metadata.append(List.of(Records.broker(id(number).toString(), number)));
+            cluster.alive.add(id(number));
+        });
         createTopic();
-        assertRefused(ErrorCode.UNSUPPORTED, () -> alter(false));
         cluster.metadata.append(List.of(new ClusterRecord.LevelRaised(FeatureLevel.NEWEST)));
         cluster.metadata.restart();
         join(4);
@@ -396,11 +400,7 @@ final class BalanceJobTest {
     }
 
     private void join(int number) {
-        join(number, FeatureLevel.NEWEST);
-    }
-
-    private void join(int number, FeatureLevel known) {
-        cluster.metadata.join(id(number), known);
+        cluster.metadata.join(id(number), FeatureLevel.NEWEST);
         cluster.alive.add(id(number));
     }
 

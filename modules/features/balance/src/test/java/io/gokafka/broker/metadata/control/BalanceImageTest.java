@@ -12,7 +12,6 @@ import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.DescribeBalance.Mode;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.MoveReplicas;
-import io.gokafka.api.request.ReassignPartition;
 import io.gokafka.broker.feature.balance.metadata.BalanceImage;
 import io.gokafka.broker.feature.balance.metadata.BalanceRecord.PinsSet;
 import io.gokafka.broker.metadata.ClusterRecord;
@@ -46,7 +45,7 @@ final class BalanceImageTest {
                 ClusterDecisions.found(
                         founded,
                         List.of(new DescribeFounding.Founder(id("a"), uuid(1), Records.endpoints(1))),
-                        FeatureLevel.FOUNDING));
+                        FeatureLevel.NEWEST));
         assertEquals(Mode.ON, restored(founded).mode());
     }
 
@@ -69,19 +68,14 @@ final class BalanceImageTest {
     }
 
     @Test
-    void assignedPartitionsArePinnedOnceTheLevelAllowsIt() {
+    void assignedPartitionsArePinned() {
         ClusterRecord topic = topic("t", 1, 1, ids("a"));
         ClusterState upgraded = state(broker("a", 1), topic, NEWEST);
         CreatePartitions grow = new CreatePartitions("t", 3, List.of(ids("a"), ids("a")), false);
-        ReassignPartition move = new ReassignPartition("t", 0, Optional.of(ids("a")));
 
         Records.replay(upgraded, OperatorPlacements.add(upgraded, grow, Decision.unchanged(true)));
         assertEquals(
                 Map.of(uuid(1), Set.of(1, 2)), BalanceImage.of(upgraded.view()).pins());
-        assertEquals(
-                List.of(),
-                OperatorPlacements.add(state(broker("a", 1), topic), move, Decision.unchanged(true))
-                        .records());
     }
 
     @Test

@@ -220,11 +220,7 @@ public enum ShareGroupSetting {
 
     /** The feature level from which all brokers know the setting. */
     public FeatureLevel needs() {
-        return switch (this) {
-            case QUEUE_TOPICS -> FeatureLevel.BROKER_CONFIGS;
-            case ORDERING_MODE -> FeatureLevel.JGROUPS_RAFT;
-            default -> FeatureLevel.QUEUES;
-        };
+        return FeatureLevel.BASE;
     }
 
     /** The names in a value of {@link #QUEUE_TOPICS}. */

@@ -16,7 +16,6 @@ import io.gokafka.broker.partition.PartitionTier;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.Kernel;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.tier.TierList;
 import io.gokafka.broker.topic.Tiering;
@@ -64,11 +63,9 @@ record TieringReports(ClusterCaller cluster, TierStore store, Problems problems,
         }
         Map<BrokerId, DescribeTiering.Result> answers =
                 new ConcurrentSkipListMap<>(Map.of(kernel.self(), here(request)));
-        boolean hasLevel = cluster.image().level().includes(FeatureLevel.TIERING);
         ClusterCaller.forEach(
                 kernel.directory().brokers().stream()
-                        .filter(broker ->
-                                hasLevel && broker.alive() && !broker.id().equals(kernel.self()))
+                        .filter(broker -> broker.alive() && !broker.id().equals(kernel.self()))
                         .toList(),
                 broker -> {
                     try {

@@ -16,7 +16,6 @@ import io.gokafka.broker.metadata.decision.TieringRules;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.RequestRouter;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 
@@ -31,10 +30,10 @@ record TieringRequests(ClusterCaller cluster, TierStore store, TieringReports re
                 (request, client) -> cluster.kernel().leader().isBroker(client)
                         ? reports.here(request)
                         : reports.everywhere(request, DESCRIBE_TIMEOUT));
-        router.addBlocking(ResumeTierDeletion.class, (request, client) -> {
-            cluster.image().level().require(FeatureLevel.TIERING, "tiered topics");
-            return cluster.changeOnLeader(request, client, RESUME_TIMEOUT, _ -> withStore(_ -> sweeps.resume()));
-        });
+        router.addBlocking(
+                ResumeTierDeletion.class,
+                (request, client) ->
+                        cluster.changeOnLeader(request, client, RESUME_TIMEOUT, _ -> withStore(_ -> sweeps.resume())));
         router.addBlocking(
                 FindUnlistedObjects.class,
                 (request, _) -> withStore(_ -> new UnlistedSearch(store, hosted(request)).run(request)));

@@ -11,7 +11,6 @@ import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.feature.backups.store.Problem;
 import io.gokafka.broker.feature.backups.store.Unfinished;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +72,7 @@ public final class BackupJob {
     /** Makes a backup if one is due, and otherwise scrubs the newest one. */
     public void pass() throws InterruptedException {
         long term = cluster.term();
-        if (!cluster.leads() || !cluster.image().level().includes(FeatureLevel.BACKUPS)) {
+        if (!cluster.leads()) {
             unfinished = null;
             return;
         }
@@ -160,7 +159,6 @@ public final class BackupJob {
         if (!isFull) {
             scrubber.step(before.logs());
         }
-        boolean hasLists = cluster.image().level().includes(FeatureLevel.STORES);
         Optional<Unfinished> resumed = (unfinished == null ? archive.unfinished() : Optional.of(unfinished.now()))
                 .filter(each -> each.after().equals(before.id()) && each.fullTicket() == made.fullTicket());
         StoredLogs stored = new StoredLogs(
@@ -168,7 +166,7 @@ public final class BackupJob {
                 resumed.orElseGet(
                         () -> new Unfinished(before.id(), made.fullTicket(), isFull ? Map.of() : before.logs())));
         unfinished = stored;
-        Uploads.Terms terms = new Uploads.Terms(term, hasLists, isFull, before.isAuditDue() || resumed.isPresent());
+        Uploads.Terms terms = new Uploads.Terms(term, isFull, before.isAuditDue() || resumed.isPresent());
         BackupRun run = new BackupRun(parts, archive, new Uploads(parts.archives(), stored, terms), before, isExcluded);
         running = run;
         Point point = run.run();

@@ -89,8 +89,7 @@ final class BackupRun {
         for (int attempts = 1; ; attempts++) {
             long before = uploads.stored().uploadedBytes();
             try {
-                boolean mayBePartial =
-                        uploads.terms().hasLists() && System.nanoTime() - movedAt > Outages.LEAVE_OUT_AFTER.toNanos();
+                boolean mayBePartial = System.nanoTime() - movedAt > Outages.LEAVE_OUT_AFTER.toNanos();
                 return attempt(mayBePartial);
             } catch (RequestException | ObjectStoreException e) {
                 problem = Problem.of(e, cluster.kernel().failures());
@@ -155,9 +154,6 @@ final class BackupRun {
         checkUploadsArrived();
         List<Point.Lack> lacks = new ArrayList<>(scope.lacks());
         lacks.addAll(lacksOf(uploads.finish(cut.allLogs(), () -> parts.requireLeadIn(term)), cut.image()));
-        if (!lacks.isEmpty() && !uploads.terms().hasLists()) {
-            throw ObjectStoreException.refused(lacks.getFirst().text());
-        }
         Point point = point(cut, scope, states, lacks);
         parts.guard().confirm(); // a folder may have been unmounted during the backup
         var _ = parts.confirmedIn(term); // a later leader may delete this term's objects

@@ -15,8 +15,7 @@ import java.util.UUID;
 /** The brokers that have pinned the logs of one attempt. Safe for use by several threads; the methods block, and fail with a {@code RequestException}. */
 interface LogLeaders {
     /** See {@link ListTieredObjects}. */
-    List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from, boolean keepsIndexes)
-            throws InterruptedException;
+    List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from) throws InterruptedException;
 
     /** See {@link UploadLog}. */
     LogObject upload(BrokerId leader, PartitionKey log, long from) throws InterruptedException;
@@ -24,9 +23,8 @@ interface LogLeaders {
     /** Asks the brokers while this broker leads the metadata in a term. */
     record OfCluster(BackupParts parts, UUID attempt, long term) implements LogLeaders {
         @Override
-        public List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from, boolean keepsIndexes)
-                throws InterruptedException {
-            return ask(leader, new ListTieredObjects(attempt, log.topic(), log.partition(), from, keepsIndexes))
+        public List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from) throws InterruptedException {
+            return ask(leader, new ListTieredObjects(attempt, log.topic(), log.partition(), from, true))
                     .objects();
         }
 

@@ -97,7 +97,7 @@ final class TieredPart {
 
     /** A copy has another digest than its original, so the backup after a full backup lists the originals again. */
     private long digestOf(LogObject tiered) {
-        return terms.copiesTiered() ? ~tiered.digest() : tiered.digest();
+        return terms.isFull() ? ~tiered.digest() : tiered.digest();
     }
 
     /** Replaces a log's tiered objects by copies. Needs no pin, because no tiered object is deleted during a backup. */

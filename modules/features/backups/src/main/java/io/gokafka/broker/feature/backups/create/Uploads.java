@@ -1,7 +1,6 @@
 package io.gokafka.broker.feature.backups.create;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.objects.ObjectStoreException;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.PinLogs;
 import io.gokafka.api.request.RequestException;
@@ -13,7 +12,6 @@ import io.gokafka.broker.feature.backups.store.ObjectTree;
 import io.gokafka.broker.feature.backups.store.Parallel;
 import io.gokafka.broker.feature.backups.store.Point;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,14 +32,9 @@ final class Uploads {
      * How a backup is made.
      *
      * @param term of the metadata
-     * @param hasLists whether the cluster's feature level allows lists and partial backups
      * @param audits whether the backup compares its objects with a listing of the store
      */
-    record Terms(long term, boolean hasLists, boolean isFull, boolean audits) {
-        boolean copiesTiered() {
-            return isFull && hasLists;
-        }
-    }
+    record Terms(long term, boolean isFull, boolean audits) {}
 
     private final Limits limits;
     private final ObjectTree tree;
@@ -54,7 +46,6 @@ final class Uploads {
     private final Map<PartitionKey, Long> fromDisk = new ConcurrentHashMap<>();
 
     private final Map<BrokerId, LogObject> lastByBroker = new ConcurrentHashMap<>();
-    private final AtomicLong objectCount = new AtomicLong();
     private volatile long totalBytes;
 
     Uploads(Archives archives, StoredLogs stored, Terms terms) throws InterruptedException {
@@ -88,7 +79,6 @@ final class Uploads {
         List<PinLogs.Noted> all =
                 logs.values().stream().flatMap(List::stream).map(this::untiered).toList();
         Parallel.forEach(all, Limits.SMALL_CALLS, this::keepWhatServes);
-        objectCount.set(all.stream().mapToLong(log -> ownOf(log).size()).sum());
         totalBytes = stored.uploadedBytes()
                 + all.stream()
                         .mapToLong(log -> ObjectPlan.bytesLeft(ownOf(log), log))
@@ -137,20 +127,18 @@ final class Uploads {
         long end = untiered(log).start();
         List<LogObject> listed = new ArrayList<>();
         for (long from = log.start(); from < end; from = listed.getLast().end()) {
-            for (TieredObject object : leaders.tiered(broker, key, from, terms.hasLists())) {
-                countObject();
+            for (TieredObject object : leaders.tiered(broker, key, from)) {
                 listed.add(LogObject.of(key, object));
             }
         }
         List<LogObject> entries = tiered.reuse(key, tree.within(listed, log.start(), end));
-        stored.setTiered(key, terms.copiesTiered() ? entries : folded(entries, log));
+        stored.setTiered(key, terms.isFull() ? entries : folded(entries, log));
     }
 
     private void uploadOwn(LogLeaders leaders, BrokerId broker, PinLogs.Noted log, AtomicBoolean hasFailed)
             throws InterruptedException {
-        stored.setOwn(keyOf(log), folded(ownOf(log), log)); // an earlier version wrote no lists
+        stored.setOwn(keyOf(log), folded(ownOf(log), log)); // manifest formats 1 and 2 have no lists
         while (ObjectPlan.next(ownOf(log), log) < log.end() && !hasFailed.get()) {
-            countObject();
             LogObject object = leaders.upload(broker, keyOf(log), ObjectPlan.next(ownOf(log), log));
             lastByBroker.put(broker, object);
             List<LogObject> own = new ArrayList<>(ownOf(log));
@@ -161,14 +149,7 @@ final class Uploads {
     }
 
     private List<LogObject> folded(List<LogObject> entries, PinLogs.Noted log) throws InterruptedException {
-        return terms.hasLists() ? tree.fold(entries, log.start(), terms.term()) : entries;
-    }
-
-    private void countObject() {
-        if (!terms.hasLists() && objectCount.incrementAndGet() > limits.maxObjects()) {
-            throw ObjectStoreException.refused("a backup with more than " + limits.maxObjects()
-                    + " objects requires feature level " + FeatureLevel.STORES.number() + ": finish the upgrade");
-        }
+        return tree.fold(entries, log.start(), terms.term());
     }
 
     /**
@@ -176,7 +157,7 @@ final class Uploads {
      * another attempt can replace a lost object.
      */
     List<LogObject> finish(List<PinLogs.Noted> logs, Runnable requireLead) throws InterruptedException {
-        if (terms.copiesTiered()) {
+        if (terms.isFull()) {
             totalBytes = stored.uploadedBytes()
                     + tieredOf(logs)
                             .filter(each -> each.tiered().isPresent())
@@ -214,7 +195,7 @@ final class Uploads {
             return true;
         }
         long from = Math.max(lost.from(), log.start());
-        boolean isOnDisk = terms.hasLists() && from >= log.localStart();
+        boolean isOnDisk = from >= log.localStart();
         if (isOnDisk) {
             fromDisk.put(keyOf(log), Math.min(from, untiered(log).start()));
         }

@@ -5,7 +5,6 @@ import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.backups.metadata.BackupRecord.StoreSet;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,10 +41,6 @@ final class Stamper {
         this.reader = reader;
         this.cluster = reader.cluster();
         this.checkInterval = checkInterval;
-    }
-
-    boolean hasLevel() {
-        return cluster.image().level().includes(FeatureLevel.STORES);
     }
 
     /** Whether a finding shows this leader's stamp, and a second copy would have answered that stamp by now. */

@@ -7,7 +7,6 @@ import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.feature.backups.store.Archives;
 import io.gokafka.broker.feature.contract.SharedStore;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import java.time.Duration;
 import java.util.Collections;
@@ -94,7 +93,7 @@ public final class StoreGuard {
     /** The regular check. A cluster that has never used a store writes nothing. */
     void check() throws InterruptedException {
         try {
-            Finding found = noted(stamps() ? stamper.keep(false) : reader.read());
+            Finding found = noted(cluster.leads() ? stamper.keep(false) : reader.read());
             boolean isFree = found.kind() == Finding.Kind.FREE;
             if (isFree && found.known().isPresent()) {
                 var _ = claimed(found);
@@ -130,7 +129,7 @@ public final class StoreGuard {
 
     /** Claims a free store. Fails unless this cluster may write a backup, and all brokers share the store. For the metadata's leader. */
     public void requireMayBackUp() throws InterruptedException {
-        Finding before = noted(stamps() ? stamper.keep(true) : reader.read());
+        Finding before = noted(cluster.leads() ? stamper.keep(true) : reader.read());
         Finding found = claimed(before);
         requireWritable(found);
         if (found.kind() == Finding.Kind.BEFORE_RECOVERY) {
@@ -149,14 +148,12 @@ public final class StoreGuard {
                 && !found.isHeld()
                 && !probe.isUnshared()
                 && found.known().filter(StoreSet::isPartlyLost).isEmpty()
-                && (!stamper.hasLevel()
-                        || stamper.isSettled(found)
-                        || (cannotStamp(found) && allowedTerm == cluster.term()));
+                && (stamper.isSettled(found) || (cannotStamp(found) && allowedTerm == cluster.term()));
     }
 
     /** A full store refuses a new leader's stamp. Only an operator can then say that no second copy runs. */
     private boolean cannotStamp(Finding found) {
-        return stamps() && refusal.isPresent() && found.kind() == Finding.Kind.OWN && !stamper.isSettled(found);
+        return cluster.leads() && refusal.isPresent() && found.kind() == Finding.Kind.OWN && !stamper.isSettled(found);
     }
 
     /** Fails unless {@link #mayDelete}. For the metadata's leader, before each batch of deletions. */
@@ -185,13 +182,7 @@ public final class StoreGuard {
             allowedTerm = cannotStamp(found) ? cluster.term() : -1;
             return allowedTerm >= 0;
         }
-        if (stamper.hasLevel() || found.claim().stamp().isPresent()) {
-            cluster.image().level().require(FeatureLevel.STORES, "object store identities");
-            var _ = noted(stamper.force(found, StoreSet.Use.EXCLUSIVE));
-        } else {
-            reader.claims().setOwner(found.cluster());
-            var _ = read();
-        }
+        var _ = noted(stamper.force(found, StoreSet.Use.EXCLUSIVE));
         return true;
     }
 
@@ -209,10 +200,6 @@ public final class StoreGuard {
         return new ClaimStore.Result(found.url(), true);
     }
 
-    private boolean stamps() {
-        return cluster.leads() && stamper.hasLevel();
-    }
-
     private Finding claimed(Finding before) throws InterruptedException {
         Finding found = before.kind() == Finding.Kind.FREE && before.known().isEmpty()
                 ? noted(reader.readAfterStart())
@@ -226,7 +213,7 @@ public final class StoreGuard {
                             + " contains backups but no 'cluster' object to identify their owner: copy all of the store's objects, or use a different prefix in object-store");
         }
         probe.run();
-        if (stamps()) {
+        if (cluster.leads()) {
             return noted(stamper.claimFree());
         }
         reader.claims().claimIfFree(found.cluster());

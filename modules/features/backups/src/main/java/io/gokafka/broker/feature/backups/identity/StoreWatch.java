@@ -8,7 +8,6 @@ import io.gokafka.broker.feature.backups.metadata.BackupsImage;
 import io.gokafka.broker.http.Exposition;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -21,7 +20,7 @@ public final class StoreWatch {
     private static final Duration TICK = Duration.ofSeconds(1);
 
     /** A change of any component makes a check due. */
-    private record Situation(long term, boolean leads, FeatureLevel level, Optional<UUID> store) {}
+    private record Situation(long term, boolean leads, Optional<UUID> store) {}
 
     private final ClusterCaller cluster;
     private final StoreGuard guard;
@@ -45,10 +44,7 @@ public final class StoreWatch {
     private void pass() throws InterruptedException {
         ClusterImage image = cluster.image();
         Optional<Situation> now = Optional.of(new Situation(
-                cluster.term(),
-                cluster.leads(),
-                image.level(),
-                BackupsImage.of(image).store().map(StoreSet::store)));
+                cluster.term(), cluster.leads(), BackupsImage.of(image).store().map(StoreSet::store)));
         boolean isDue = System.nanoTime() - checkedAt >= guard.pause().toNanos() || !now.equals(checkedIn);
         if (!isDue || !cluster.kernel().metadata().isFreshSinceStart()) {
             return;

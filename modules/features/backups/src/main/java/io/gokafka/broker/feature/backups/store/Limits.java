@@ -5,9 +5,8 @@ package io.gokafka.broker.feature.backups.store;
  *
  * @param transfers how many partitions are uploaded or verified at once
  * @param transferBytes the memory for the objects of logs
- * @param maxObjects the most objects of one backup in a cluster whose feature level has no lists
  */
-public record Limits(int transfers, int transferBytes, int maxObjects, int maxPointBytes) {
+public record Limits(int transfers, int transferBytes, int maxPointBytes) {
     /** How many calls without records run side by side. */
     public static final int SMALL_CALLS = 8;
 
@@ -16,7 +15,6 @@ public record Limits(int transfers, int transferBytes, int maxObjects, int maxPo
         return new Limits(
                 Math.clamp(bytes / (64 << 20), 2, 8),
                 Math.clamp(bytes / 5, 16 << 20, 256 << 20),
-                Math.clamp(bytes / 1024, 100_000, 20_000_000),
                 Math.clamp(bytes / 12, 16 << 20, 1 << 30));
     }
 }

@@ -8,7 +8,6 @@ import io.gokafka.api.security.ScramCredential;
 import io.gokafka.broker.codec.ByteReader;
 import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.tier.TierCodec;
 import io.gokafka.broker.transfer.StateParts;
 import java.nio.BufferUnderflowException;
@@ -30,12 +29,12 @@ final class PointCodec {
     private static final int MAGIC = 0x474b_4250; // GKBP
     private static final int FIRST_VERSION = 1;
 
-    /** Adds the tiered objects to each log. A point without tiered objects is written in the first version instead. */
+    /** Adds the tiered objects to each log. */
     private static final int TIERED_VERSION = 2;
 
     /**
      * Stores each log's object list with {@link LogCodec}, and adds what a partial backup is missing ({@link Point.Lack}) and what was
-     * excluded. Used for every point from feature level {@link FeatureLevel#STORES} on.
+     * excluded. This is the only version that is written.
      */
     private static final int VERSION = 3;
 
@@ -45,24 +44,17 @@ final class PointCodec {
 
     static ByteBuffer encode(Point point) {
         Backup summary = point.summary();
-        int version = versionOf(point);
-        ByteWriter start = new ByteWriter()
-                .number(version)
+        byte[] head = new ByteWriter()
+                .number(VERSION)
                 .text(summary.id())
                 .number(summary.time())
                 .number(summary.topics())
                 .number(summary.bytes())
                 .number(summary.uploadedBytes())
-                .number(summary.hold());
-        byte[] head = (version == VERSION ? start.number(summary.isPartial() ? 1 : 0) : start).toBytes();
-        return sections(MAGIC, List.of(head, body(point, version)));
-    }
-
-    private static int versionOf(Point point) {
-        if (point.level() >= FeatureLevel.STORES.number()) {
-            return VERSION;
-        }
-        return point.objects().anyMatch(object -> object.tiered().isPresent()) ? TIERED_VERSION : FIRST_VERSION;
+                .number(summary.hold())
+                .number(summary.isPartial() ? 1 : 0)
+                .toBytes();
+        return sections(MAGIC, List.of(head, body(point)));
     }
 
     static ByteBuffer sections(int magic, List<byte[]> sections) {
@@ -84,7 +76,7 @@ final class PointCodec {
         return in.remaining() < Integer.BYTES || in.getInt() != magic ? Optional.empty() : section(in);
     }
 
-    private static byte[] body(Point point, int version) {
+    private static byte[] body(Point point) {
         ByteWriter out = new ByteWriter()
                 .text(point.clusterId())
                 .number(point.level())
@@ -93,7 +85,7 @@ final class PointCodec {
             out.text(topic.name()).text(topic.id().toString()).number(topic.replicationFactor());
             write(out, topic.configs());
             out.number(topic.logs().size());
-            topic.logs().forEach(log -> write(out, log, version));
+            topic.logs().forEach(log -> LogCodec.write(out, log));
         }
         write(out, point.settings());
         out.number(point.users().size());
@@ -104,35 +96,15 @@ final class PointCodec {
                                 .toList()));
         out.number(point.states().size());
         point.states().forEach((kind, parts) -> out.text(kind).bytes(StateParts.toBytes(parts)));
-        if (version == VERSION) {
-            out.number(point.lacks().size());
-            point.lacks()
-                    .forEach(lack -> out.text(lack.topic()).text(lack.text()).text(lack.lastBackup()));
-            out.texts(point.excluded());
-        }
+        out.number(point.lacks().size());
+        point.lacks().forEach(lack -> out.text(lack.topic()).text(lack.text()).text(lack.lastBackup()));
+        out.texts(point.excluded());
         return out.toBytes();
     }
 
     private static void write(ByteWriter out, Map<String, String> settings) {
         out.number(settings.size());
         new TreeMap<>(settings).forEach((name, value) -> out.text(name).text(value));
-    }
-
-    private static void write(ByteWriter out, Point.Log log, int version) {
-        if (version == VERSION) {
-            LogCodec.write(out, log);
-            return;
-        }
-        out.number(log.start()).number(log.end());
-        if (version == TIERED_VERSION) {
-            TierCodec.writeObjects(
-                    out,
-                    log.objects().stream()
-                            .flatMap(each -> each.tiered().stream())
-                            .toList());
-        }
-        out.number(log.own().size());
-        log.own().forEach(each -> LogCodec.writeOwn(out, each));
     }
 
     /** The summary at the start of a point; empty if the bytes are corrupt. Throws {@link ObjectStoreException} for a newer format. */

@@ -104,7 +104,7 @@ public final class Uploaded {
         return new Point(
                 catalog.map(Point::summary).orElse(new Backup("", 0, 0, 0, 0, 0)),
                 catalog.map(Point::clusterId).orElse(""),
-                FeatureLevel.TIERING.number(),
+                FeatureLevel.BASE.number(),
                 List.of(),
                 catalog.map(Point::settings).orElse(Map.of()),
                 Map.of(),

@@ -118,7 +118,7 @@ final class InventedHistory implements ObjectStore, LogLeaders {
     }
 
     @Override
-    public List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from, boolean keepsIndexes) {
+    public List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from) {
         boolean isIndexed = from > start && from % INDEXED == 0 && from + INDEXED <= end;
         return List.of(isIndexed ? indexAt(log.partition(), from) : tieredAt(log.partition(), from));
     }

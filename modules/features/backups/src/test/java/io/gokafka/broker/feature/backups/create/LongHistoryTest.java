@@ -68,7 +68,7 @@ final class LongHistoryTest {
         if (before.isAuditDue()) {
             stored.forgetMissing();
         }
-        Uploads uploads = new Uploads(archives, stored, new Uploads.Terms(1, true, false, before.isAuditDue()));
+        Uploads uploads = new Uploads(archives, stored, new Uploads.Terms(1, false, before.isAuditDue()));
         uploads.upload(Map.of(new BrokerId("one"), history.logs()), history);
         List<LogObject> lost = uploads.finish(history.logs(), () -> {});
         Point.Topic topic = new Point.Topic(

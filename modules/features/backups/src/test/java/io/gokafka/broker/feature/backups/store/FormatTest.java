@@ -39,10 +39,7 @@ final class FormatTest {
                     + "696e73796e632e7265706c696361730232020e64656c6574656400020e6f6666736574730200"));
 
     @Test
-    void aPointHasTheBytesOfFormatOne() {
-        assertEquals(
-                HexFormat.of().formatHex(BYTES.array()),
-                HexFormat.of().formatHex(PointCodec.encode(POINT).array()));
+    void formatOneIsReadable() {
         assertEquals(Optional.of(POINT), PointCodec.decode(BYTES));
     }
 

@@ -16,8 +16,8 @@ import java.util.UUID;
 
 /** The values of the {@link BalanceRecord}s: the fields in order, and a size before each list. */
 final class BalanceCodec {
-    private static final Kind BALANCE_SET = new Kind(20, 1, FeatureLevel.OPERATIONS);
-    private static final Kind PINS_SET = new Kind(21, 1, FeatureLevel.OPERATIONS);
+    private static final Kind BALANCE_SET = new Kind(20, 1, FeatureLevel.BASE);
+    private static final Kind PINS_SET = new Kind(21, 1, FeatureLevel.BASE);
 
     static final Map<Kind, MetadataPart.Reader> READERS = Map.of(
             BALANCE_SET, BalanceCodec::readBalance,

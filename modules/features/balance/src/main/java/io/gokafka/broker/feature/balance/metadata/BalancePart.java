@@ -3,7 +3,6 @@ package io.gokafka.broker.feature.balance.metadata;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.MetadataPart;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,8 +21,6 @@ public final class BalancePart implements MetadataPart {
         List<Integer> unpinned = partitions.stream()
                 .filter(partition -> !balance.isPinned(topic, partition))
                 .toList();
-        return unpinned.isEmpty() || !image.level().includes(FeatureLevel.OPERATIONS)
-                ? List.of()
-                : List.of(new BalanceRecord.PinsSet(topic, unpinned, true));
+        return unpinned.isEmpty() ? List.of() : List.of(new BalanceRecord.PinsSet(topic, unpinned, true));
     }
 }

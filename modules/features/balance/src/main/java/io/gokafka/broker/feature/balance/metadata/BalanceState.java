@@ -5,7 +5,6 @@ import io.gokafka.broker.feature.balance.metadata.BalanceRecord.BalanceSet;
 import io.gokafka.broker.feature.balance.metadata.BalanceRecord.PinsSet;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.MetadataPart;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The mode of balance, and the pinned partitions. For the metadata's thread. */
 final class BalanceState implements MetadataPart.State {
+    /** A stored log may start at any released level, and clusters created below this one never opted in to automatic rebalancing. */
+    private static final int FIRST_LEVEL_WITH_BALANCE = 8;
+
     record View(Mode mode, Map<UUID, Set<Integer>> pins) {
         static final View EMPTY = new View(Mode.NOT_STARTED, Map.of());
     }
@@ -41,7 +43,7 @@ final class BalanceState implements MetadataPart.State {
             // A cluster that has this level before its first broker is new. An upgraded cluster gets the level later,
             // and waits for an operator.
             case ClusterRecord.LevelRaised r
-            when !hadBrokers && r.level().includes(FeatureLevel.OPERATIONS) -> mode = Mode.ON;
+            when !hadBrokers && r.level().number() >= FIRST_LEVEL_WITH_BALANCE -> mode = Mode.ON;
             default -> {
                 return;
             }

@@ -93,7 +93,7 @@ final class GroupCopier {
         boolean mayForget = round.mode() == ImportRound.Mode.FOLLOW && round.hasAllPartitions();
         for (List<String> some : chunks(round, listed.stream().map(SourceGroups.Group::id), copied)) {
             Map<String, Outcome<Reading<S>>> answers = reader.read(some);
-            Map<String, Reading<S>> readings = relevant(type, noun, answers, copied);
+            Map<String, Reading<S>> readings = relevant(noun, answers, copied);
             Set<String> present = new TreeSet<>(readings.keySet());
             present.retainAll(readers);
             if (round.mode() != ImportRound.Mode.COMPARE) {
@@ -123,8 +123,7 @@ final class GroupCopier {
     }
 
     /** The groups that have positions in the round's topics, or had some. */
-    private <S> Map<String, Reading<S>> relevant(
-            Class<S> type, String noun, Map<String, Outcome<Reading<S>>> answers, Marks copied)
+    private <S> Map<String, Reading<S>> relevant(String noun, Map<String, Outcome<Reading<S>>> answers, Marks copied)
             throws InterruptedException {
         Map<String, Reading<S>> readings = new TreeMap<>();
         for (Map.Entry<String, Outcome<Reading<S>>> answer : answers.entrySet()) {
@@ -137,8 +136,7 @@ final class GroupCopier {
                 } else if (!reading.partitions().isEmpty()) {
                     others.add(group);
                 }
-                if ((reads || copied.all().contains(group))
-                        && (type == GroupOffsets.class || round.hasLevelFor("queue " + group))) {
+                if (reads || copied.all().contains(group)) {
                     readings.put(group, reading);
                 }
             });

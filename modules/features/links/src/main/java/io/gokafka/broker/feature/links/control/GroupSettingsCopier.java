@@ -75,9 +75,6 @@ record GroupSettingsCopier(ImportRound round, Source source, Seen seen) {
         if (settings.isEmpty() && (mayHaveMoved || !mayHaveAny)) {
             return;
         }
-        if (!round.hasLevelFor("the settings of " + group)) {
-            return;
-        }
         boolean writes = round.mode() != ImportRound.Mode.COMPARE;
         GroupConfigs configs;
         try {

@@ -10,7 +10,6 @@ import io.gokafka.broker.feature.links.metadata.LinksImage;
 import io.gokafka.broker.feature.links.source.SourceExports;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.ImportReport;
 import io.gokafka.broker.transfer.ImportTerms;
@@ -139,28 +138,15 @@ final class ImportRound {
         return parts.states().find(type).isPresent();
     }
 
-    /** Whether the cluster can store what links copy from feature level 13 on. If not, the item is noted as missing. */
-    boolean hasLevelFor(String item) {
-        boolean has = parts.cluster().image().level().includes(FeatureLevel.STANDBY);
-        if (!has) {
-            add(Finding.of(
-                    Finding.Kind.MISSING,
-                    "Upgrade all brokers and raise the feature level to " + FeatureLevel.STANDBY.number()
-                            + ". Until then, the link cannot copy",
-                    item));
-        }
-        return has;
-    }
-
     /** The parts of a kind of state that the link has copied, so that the link notices when the source deletes one. */
     Marks copiedParts(Class<?> type) {
-        return LinkMarks.of(parts.cluster(), link.id(), state(type).kind() + " parts");
+        return new LinkMarks(parts.cluster(), link.id(), state(type).kind() + " parts");
     }
 
     /** For a kind of positions. */
     PlacedGroups placedGroups(Class<?> type) {
         return new PlacedGroups(
-                this, LinkMarks.of(parts.cluster(), link.id(), state(type).kind() + " placed"));
+                this, new LinkMarks(parts.cluster(), link.id(), state(type).kind() + " placed"));
     }
 
     /** Whether the link itself has a mark. */
@@ -184,7 +170,7 @@ final class ImportRound {
     <S> List<Finding> importPart(Class<S> type, String part, S value, UnaryOperator<Finding> judge)
             throws InterruptedException {
         PortableState<S> state = state(type);
-        Marks marks = LinkMarks.of(parts.cluster(), link.id(), state.kind());
+        Marks marks = new LinkMarks(parts.cluster(), link.id(), state.kind());
         ImportTerms terms = new ImportTerms(
                 "link " + link.name(),
                 copies,

@@ -20,7 +20,6 @@ import io.gokafka.broker.feature.links.metadata.LinkSource;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.request.Kernel;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.TwoReplicas;
 import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.transfer.AclRules;
@@ -142,7 +141,7 @@ final class LinkCheck {
         ImportRound round = new ImportRound(parts, link, copies, ImportRound.Mode.COMPARE);
         var _ = new StateCopier(parts).copy(round, source);
         try {
-            var _ = SchemaCopier.copy(round, source, image.level().includes(FeatureLevel.STANDBY));
+            var _ = SchemaCopier.copy(round, source);
         } catch (SourceException | RequestException e) {
             // Without an answer nobody knows whether ids clash.
             obstacles.add("Cannot compare schemas: " + LinkErrors.text(e) + ". Try again, or add --no-schemas.");
@@ -179,7 +178,7 @@ final class LinkCheck {
     }
 
     private void checkSettings(List<String> names) {
-        boolean hasSchemas = unlessRefused(() -> TopicFollower.copiesSchemas(scope, image, source), false);
+        boolean hasSchemas = unlessRefused(() -> TopicFollower.copiesSchemas(scope, source), false);
         source.topics()
                 .settings(names)
                 .forEach((topic, outcome) -> valueOf(topic, outcome).ifPresent(settings -> {

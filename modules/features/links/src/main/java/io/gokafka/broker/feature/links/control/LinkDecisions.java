@@ -1,6 +1,5 @@
 package io.gokafka.broker.feature.links.control;
 
-import io.gokafka.api.record.ScheduledRecords;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.ErrorCode;
@@ -22,7 +21,6 @@ import io.gokafka.broker.metadata.CopyState;
 import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.metadata.decision.DelayRules;
 import io.gokafka.broker.metadata.decision.DeletionGuards;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.text.Wildcards;
 import io.gokafka.broker.topic.TopicConfig;
@@ -48,10 +46,6 @@ final class LinkDecisions {
 
     private LinkDecisions() {}
 
-    static void requireLevel(ClusterImage image) {
-        image.level().require(FeatureLevel.LINKS, "links");
-    }
-
     static LinkSet known(ClusterImage image, String name) {
         Set<String> all = LinksImage.of(image).links().keySet();
         return LinksImage.of(image)
@@ -66,7 +60,6 @@ final class LinkDecisions {
 
     /** What can be checked of a new link without its source. */
     static void checkNew(ClusterImage image, String name) {
-        requireLevel(image);
         if (!NAME.matcher(name).matches()) {
             throw LinkErrors.invalid(
                     "'" + Printable.text(name)
@@ -115,28 +108,18 @@ final class LinkDecisions {
 
     static List<ClusterRecord> create(ClusterImage image, LinkSet link) {
         checkNew(image, link.name());
-        checkLevel(image, link.scope());
-        return image.level().includes(FeatureLevel.STANDBY)
-                ? List.of(
-                        link,
-                        new LinkRecord.MarksChanged(
-                                link.id(),
-                                SchemaCopier.MARKS,
-                                List.of(SchemaCopier.GUARDED, PlacedGroups.FROM_START),
-                                List.of()))
-                : List.of(link);
-    }
-
-    private static void checkLevel(ClusterImage image, LinkScope scope) {
-        if (scope.skipsSchemas() || scope.overwrites()) {
-            image.level().require(FeatureLevel.STANDBY, "links with --no-schemas or --overwrite");
-        }
+        return List.of(
+                link,
+                new LinkRecord.MarksChanged(
+                        link.id(),
+                        SchemaCopier.MARKS,
+                        List.of(SchemaCopier.GUARDED, PlacedGroups.FROM_START),
+                        List.of()));
     }
 
     /** The {@code source} is that of the request, with its settings stored. */
     static List<ClusterRecord> alter(ClusterImage image, AlterLink request, Optional<LinkSource> source) {
         LinkSet old = known(image, request.name());
-        request.scope().ifPresent(scope -> checkLevel(image, scope));
         source.ifPresent(next -> checkSameCluster(old, next.clusterId()));
         return List.of(new LinkSet(
                 old.id(),
@@ -332,9 +315,6 @@ final class LinkDecisions {
         }
         TopicConfig.check(configs, true);
         DelayRules.check(configs, image.level());
-        if (ScheduledRecords.targetOf(configs).isPresent()) {
-            image.level().require(FeatureLevel.GUARDS, "schedule topics");
-        }
         TopicPlan.check(image, List.of(TopicPlan.Topic.of(topic.get()).with(configs)), usual);
         return DelayRules.configure(topic.get(), configs, image.level(), usual, now);
     }

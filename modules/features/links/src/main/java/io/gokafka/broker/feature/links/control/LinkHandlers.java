@@ -24,7 +24,6 @@ import io.gokafka.broker.feature.links.metadata.LinksImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.RequestRouter;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Wildcards;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,10 +61,8 @@ record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderPoller poller) {
 
     private <Q extends Request<R>, R extends Response> void add(
             RequestRouter router, Class<Q> kind, Function<Q, LeaderWork<R>> work) {
-        router.addBlocking(kind, (request, client) -> {
-            LinkDecisions.requireLevel(cluster.image());
-            return LeaderWork.change(cluster.kernel(), request, client, work.apply(request));
-        });
+        router.addBlocking(
+                kind, (request, client) -> LeaderWork.change(cluster.kernel(), request, client, work.apply(request)));
     }
 
     private PromoteTopics.Result promote(PromoteTopics request) throws InterruptedException {
@@ -90,7 +87,6 @@ record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderPoller poller) {
 
     /** The comparison may take longer than a change of the metadata, so this broker passes the request on by itself. */
     private VerifyLink.Result verify(VerifyLink request, RequestContext client) throws InterruptedException {
-        LinkDecisions.requireLevel(cluster.image());
         NamePatterns.checkTopics(request.topics());
         Optional<BrokerId> other = cluster.kernel()
                 .metadata()
@@ -137,10 +133,6 @@ record LinkHandlers(ClusterCaller cluster, LinksJob job, LeaderPoller poller) {
     }
 
     private DescribeLinks.Result describe(DescribeLinks request, RequestContext client) throws InterruptedException {
-        if (request.name().isEmpty() && !cluster.image().level().includes(FeatureLevel.LINKS)) {
-            return new DescribeLinks.Result(List.of());
-        }
-        LinkDecisions.requireLevel(cluster.image());
         DescribeLinks.Result all = LeaderWork.apply(cluster.kernel(), request, client, () -> job.describe(request));
         Rights rights = cluster.kernel().security().ports().rights();
         return new DescribeLinks.Result(all.links().stream()

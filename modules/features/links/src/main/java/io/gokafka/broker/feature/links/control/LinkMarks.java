@@ -5,7 +5,6 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.links.metadata.LinkRecord;
 import io.gokafka.broker.feature.links.metadata.LinksImage;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transfer.Marks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,11 +19,6 @@ record LinkMarks(ClusterCaller cluster, UUID link, String kind) implements Marks
     private static final int MAX_MARKS = 200_000;
 
     private static final int CHARACTERS_AT_ONCE = 100_000;
-
-    /** Below feature level 13 a link remembers nothing. */
-    static Marks of(ClusterCaller cluster, UUID link, String kind) {
-        return cluster.image().level().includes(FeatureLevel.STANDBY) ? new LinkMarks(cluster, link, kind) : Marks.NONE;
-    }
 
     @Override
     public Set<String> all() {

@@ -88,7 +88,7 @@ final class Promotions {
         List<LinkDecisions.Step> forced = force(link, inState(copies, CopyState.FORCING));
         if (!forced.isEmpty()
                 && copies.stream().filter(copy -> copy.state().isCopying()).count() == forced.size()) {
-            LinkMarks.of(cluster, link.id(), SchemaCopier.MARKS).change(List.of(FAILED_OVER), List.of());
+            new LinkMarks(cluster, link.id(), SchemaCopier.MARKS).change(List.of(FAILED_OVER), List.of());
         }
         steps.addAll(forced);
         advance(link, steps);

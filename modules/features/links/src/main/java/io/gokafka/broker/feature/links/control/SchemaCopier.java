@@ -10,7 +10,6 @@ import io.gokafka.broker.feature.links.metadata.LinkRecord.LinkSet;
 import io.gokafka.broker.feature.links.metadata.LinksImage;
 import io.gokafka.broker.feature.links.source.SourceExports;
 import io.gokafka.broker.feature.links.source.SourceWithRegistry;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.transfer.Finding;
 import io.gokafka.broker.transfer.PortableState;
 import java.time.Duration;
@@ -54,7 +53,7 @@ final class SchemaCopier implements AutoCloseable {
     }
 
     /** Reads a source's registry, and has it imported. The round gets the findings. Returns the revision that was read. */
-    static Optional<String> copy(ImportRound round, Source source, boolean hasLevel) throws InterruptedException {
+    static Optional<String> copy(ImportRound round, Source source) throws InterruptedException {
         if (!round.knows(RegistryContent.class)) {
             return Optional.empty();
         }
@@ -72,10 +71,7 @@ final class SchemaCopier implements AutoCloseable {
                         ""));
             }
         }
-        boolean hasSchemas = content.filter(read -> !read.versions().isEmpty()).isPresent();
-        if (hasSchemas ? round.hasLevelFor("schemas") : hasLevel) {
-            round.importPart(RegistryContent.class, PortableState.WHOLE, content.orElse(RegistryContent.UNKNOWN));
-        }
+        round.importPart(RegistryContent.class, PortableState.WHOLE, content.orElse(RegistryContent.UNKNOWN));
         return content.map(RegistryContent::revision);
     }
 
@@ -107,12 +103,10 @@ final class SchemaCopier implements AutoCloseable {
 
     private Copied read(LinkSet link, ImportRound.Mode mode) throws InterruptedException {
         long began = parts.nanos().getAsLong();
-        boolean hasLevel = parts.cluster().image().level().includes(FeatureLevel.STANDBY);
         ImportRound round = new ImportRound(parts, link, Map.of(), mode);
         List<String> revision = new ArrayList<>();
         var _ = round.attempt(
-                "schemas",
-                () -> source.read(link, open -> copy(round, open, hasLevel)).ifPresent(revision::add));
+                "schemas", () -> source.read(link, open -> copy(round, open)).ifPresent(revision::add));
         Copied copied = new Copied(
                 link,
                 revision.stream().findFirst(),
@@ -120,7 +114,7 @@ final class SchemaCopier implements AutoCloseable {
                 round.tally(RegistryContent.class).entries());
         if (mode != ImportRound.Mode.COMPARE) {
             if (!revision.isEmpty() && copied.findings().stream().noneMatch(Findings::isLack)) {
-                LinkMarks.of(parts.cluster(), link.id(), MARKS).change(List.of(GUARDED), List.of());
+                new LinkMarks(parts.cluster(), link.id(), MARKS).change(List.of(GUARDED), List.of());
             }
             long now = parts.nanos().getAsLong();
             dueAt = now

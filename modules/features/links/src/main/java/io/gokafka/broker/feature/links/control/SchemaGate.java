@@ -13,7 +13,6 @@ import io.gokafka.broker.feature.links.source.SourceExports;
 import io.gokafka.broker.feature.links.source.SourceWithRegistry;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -62,9 +61,8 @@ final class SchemaGate implements RecordGate {
     @Override
     public Pass fetched(Source source) {
         ClusterImage image = cluster.image();
-        Optional<LinkSet> guarded = LinksImage.of(image)
-                .link(link)
-                .filter(now -> !now.scope().skipsSchemas() && image.level().includes(FeatureLevel.STANDBY));
+        Optional<LinkSet> guarded =
+                LinksImage.of(image).link(link).filter(now -> !now.scope().skipsSchemas());
         long fetch = fetches.incrementAndGet();
         return guarded.isEmpty() ? () -> {} : () -> await(guarded.get(), fetch, source);
     }

@@ -18,8 +18,6 @@ import io.gokafka.broker.feature.links.source.LinkSources;
 import io.gokafka.broker.feature.links.source.SourceWithRegistry;
 import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.request.Kernel;
-import io.gokafka.broker.state.FeatureLevel;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,9 +27,6 @@ import java.util.concurrent.Semaphore;
 final class SourceRequests {
     /** Each such request has connections, and a list of all the source's partitions. */
     private static final int AT_ONCE = 4;
-
-    /** A new cluster raises its level within moments of its start. */
-    private static final Duration LEVEL_WITHIN = Duration.ofSeconds(5);
 
     private final LinkParts parts;
     private final Kernel kernel;
@@ -49,7 +44,6 @@ final class SourceRequests {
     }
 
     CheckLink.Result check(CheckLink request) throws InterruptedException {
-        kernel.metadata().await(image -> image.level().includes(FeatureLevel.STANDBY), LEVEL_WITHIN);
         copies.requireSupport();
         LinkDecisions.check(request.scope());
         return read(request.source(), source -> new LinkCheck(parts, source, request.scope()).run());
@@ -57,7 +51,6 @@ final class SourceRequests {
 
     /** The broker that the client asks makes the check, which can take long. The metadata's leader only stores the link. */
     CreateLink.Result create(CreateLink request, RequestContext client) throws InterruptedException {
-        kernel.metadata().await(image -> image.level().includes(FeatureLevel.LINKS), LEVEL_WITHIN);
         LinkDecisions.checkNew(cluster.image(), request.name());
         LinkDecisions.checkRate(request.bytesPerSecond());
         LinkDecisions.check(request.scope());

@@ -11,11 +11,9 @@ import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceTopics;
 import io.gokafka.broker.feature.links.metadata.LinkRecord.LinkSet;
 import io.gokafka.broker.feature.links.source.SourceExports;
-import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.CopySet;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.transfer.Finding;
 import java.time.InstantSource;
@@ -71,7 +69,7 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
         Map<String, Outcome<SourceTopics.Settings>> settings = source.topics()
                 .settings(Stream.concat(topics.stream().map(SourceTopics.Topic::name), absent.stream())
                         .toList());
-        boolean hasSchemas = !topics.isEmpty() && copiesSchemas(link.scope(), cluster.image(), source);
+        boolean hasSchemas = !topics.isEmpty() && copiesSchemas(link.scope(), source);
         Followed followed = new Followed(new TreeMap<>(), new TreeSet<>(), new ArrayList<>());
         for (SourceTopics.Topic topic : topics) {
             try {
@@ -99,10 +97,8 @@ record TopicFollower(ClusterCaller cluster, InstantSource clock) {
     }
 
     /** Whether a link's topics may demand schema ids, because the link copies the schemas. */
-    static boolean copiesSchemas(LinkScope scope, ClusterImage image, Source source) {
-        return !scope.skipsSchemas()
-                && image.level().includes(FeatureLevel.STANDBY)
-                && SourceExports.hasRegistry(source);
+    static boolean copiesSchemas(LinkScope scope, Source source) {
+        return !scope.skipsSchemas() && SourceExports.hasRegistry(source);
     }
 
     private boolean canTier() {

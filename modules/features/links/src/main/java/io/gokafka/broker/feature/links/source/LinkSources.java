@@ -18,7 +18,6 @@ import io.gokafka.broker.feature.links.metadata.LinkSource;
 import io.gokafka.broker.feature.links.metadata.LinksImage;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.security.access.FeatureRules;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Worker;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -104,11 +103,6 @@ public final class LinkSources {
         if (size > MAX_CHARACTERS) {
             throw new ConfigException("the source's settings are " + size + " characters long, but the maximum is "
                     + MAX_CHARACTERS + ": use a truststore with fewer certificates");
-        }
-        if (!settings.values().getOrDefault(SourceContact.REGISTRY_URL, "").isEmpty()
-                && !kernel.metadata().image().level().includes(FeatureLevel.STANDBY)) {
-            throw new ConfigException("a link with a schema registry requires feature level "
-                    + FeatureLevel.STANDBY.number() + ": upgrade all brokers and raise the level");
         }
         return open(settings.plugin(), addresses, settings);
     }

@@ -61,7 +61,7 @@ final class CopyWorld implements AutoCloseable {
     CopyWorld(int partitions, Map<String, String> settings) {
         source.createTopic("t", partitions, settings);
         Await.result(broker.metadata.raiseLevel(
-                FeatureLevel.LINKS, broker.metadata.image().brokers()));
+                FeatureLevel.NEWEST, broker.metadata.image().brokers()));
         setLink(true, 0);
         CreateTopic request = new CreateTopic("t", partitions, 1, settings, false);
         topic = Await.result(broker.metadata.createCopy(request, LINK, Optional.of(source.topicId("t"))))

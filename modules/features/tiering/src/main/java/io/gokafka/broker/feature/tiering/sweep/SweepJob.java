@@ -6,7 +6,6 @@ import io.gokafka.api.request.ResumeTierDeletion;
 import io.gokafka.broker.feature.tiering.store.Problems;
 import io.gokafka.broker.feature.tiering.store.TierStore;
 import io.gokafka.broker.request.ClusterCaller;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.tier.TierLog;
 import io.gokafka.broker.topic.Tiering;
 import java.lang.System.Logger.Level;
@@ -65,7 +64,7 @@ public final class SweepJob {
     /** Sweeps if that is due. */
     public void pass() throws InterruptedException {
         long now = cluster.term();
-        if (!cluster.leads() || !cluster.image().level().includes(FeatureLevel.TIERING)) {
+        if (!cluster.leads()) {
             return;
         }
         if (now != term) {

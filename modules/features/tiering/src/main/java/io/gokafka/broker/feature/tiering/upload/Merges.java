@@ -6,7 +6,6 @@ import io.gokafka.broker.feature.tiering.store.ObjectBuilder;
 import io.gokafka.broker.feature.tiering.store.ObjectContent;
 import io.gokafka.broker.feature.tiering.store.Upload;
 import io.gokafka.broker.partition.TopicLog;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.tier.TierList;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,9 +30,7 @@ final class Merges {
 
     /** The objects for the next merge; empty for none. Does not block. */
     List<TieredObject> next(TierList list) {
-        // After a recovery, a leader of an earlier version could not restore the objects that were merged.
-        if (list.changes() == plannedAtChange
-                || !parts.cluster().image().level().includes(FeatureLevel.STORES)) {
+        if (list.changes() == plannedAtChange) {
             return List.of();
         }
         unreadable.removeIf(offset -> offset < list.start());
