@@ -8,7 +8,6 @@ only fails early: the Job in check.yaml or the API server would reject the same 
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "gokafka.name" .) -}}
 {{- include "gokafka.checkReplicas" (list $ .) -}}
 {{- include "gokafka.checkStart" (list $ .) -}}
-{{- include "gokafka.checkStrategy" (list $ .) -}}
 {{- include "gokafka.checkSize" (list $ .) -}}
 {{- end -}}
 {{- end -}}
@@ -86,23 +85,6 @@ only fails early: the Job in check.yaml or the API server would reject the same 
 {{- $code := printf "%s-to-%s" (dig "data" "state" "0.none" $applied) (include "gokafka.state" $root) -}}
 {{- if ne $code (($root.Values.checks).override | default "") -}}
 {{- fail (printf "%s\nTo update anyway, set checks.override=%s" (rest . | join "\n") $code) -}}
-{{- end -}}
-{{- end -}}
-
-{{/* Takes the live StatefulSet. Whether its chart had neither checks nor updateStrategy. */}}
-{{- define "gokafka.isFromEarlierChart" -}}
-{{- if not (hasKey .spec.template.metadata.labels "gokafka/template") }}true{{ end -}}
-{{- end -}}
-
-{{/* Takes the root and the live StatefulSet. OnDelete forbids rollingUpdate, and Helm can only remove a field that it has set. */}}
-{{- define "gokafka.checkStrategy" -}}
-{{- $wanted := ((first .).Values.updateStrategy).type | default "" -}}
-{{- $live := last . -}}
-{{- if and (eq $wanted "OnDelete") $live.spec.updateStrategy.rollingUpdate (include "gokafka.isFromEarlierChart" $live) -}}
-{{- fail (join "\n" (list
-  "a StatefulSet from an older chart needs two updates to switch to updateStrategy.type=OnDelete. Neither one stops a pod."
-  "First set updateStrategy.rollingUpdate.partition=99 instead of the type."
-  "Then set updateStrategy.type=OnDelete,updateStrategy.rollingUpdate.partition=0")) -}}
 {{- end -}}
 {{- end -}}
 

@@ -21,8 +21,6 @@ CHART = PROJECT / "deploy/helm/gokafka"
 KCAT = ["kcat", "-b", f"{DOMAIN}:9092", "-t", "orders", "-m", "30"]
 RELEASES = PROJECT / "distribution/src/test/java/io/gokafka/distribution/upgrades/Release.java"
 RELEASED = re.findall(r'FORMAT_\d+\("(\w+)"', RELEASES.read_text())[-1]
-# The last release whose chart had no checks. A new release does not change this commit.
-EARLIER_CHART = "980629bd"
 TIMEOUT_SECONDS = 400
 
 
@@ -71,9 +69,9 @@ class KubernetesTest(MachineTest):
         self.await_rollout()
         self.create_topic()
 
-    def earlier_chart(self):
+    def chart_of(self, commit):
         folder = self.machine.folder
-        run("git", "-C", PROJECT, "archive", "-o", folder / "chart.tar", EARLIER_CHART, "deploy/helm")
+        run("git", "-C", PROJECT, "archive", "-o", folder / "chart.tar", commit, "deploy/helm")
         run("tar", "-xf", folder / "chart.tar", "-C", folder)
         return folder / "deploy/helm/gokafka"
 

@@ -172,20 +172,12 @@ class FullVolumes(KubernetesTest):
 
 class ReleasedChart(KubernetesTest):
     def test_an_installation_takes_the_new_chart_and_then_the_new_image(self):
-        self.step("install the earlier chart and the released image")
+        self.step("install the released chart and image")
         folder = self.machine.folder
         run("cp", "-RH", PROJECT / "distribution/target/released" / RELEASED, folder)  # the pods' user may not reach the clone
         self.kubelet.installations[f"gokafka:{RELEASED}"] = folder / RELEASED
-        self.install(f"image.tag={RELEASED}", chart=self.earlier_chart())
+        self.install(f"image.tag={RELEASED}", chart=self.chart_of(RELEASED))
         with self.load():
-            self.step("the checks hold in the first upgrade")
-            self.assert_refused("would drop gokafka-2", self.sync, "replicas=2")
-            self.kubelet.unschedulable = {"gokafka-0"}
-            self.until("the pod is evicted", lambda: self.evict("gokafka-0"))
-            self.until("the pod waits for a node", lambda: not self.pod(0).container)
-            self.assert_refused("while gokafka-0 is missing", self.upgrade)
-            self.kubelet.unschedulable = set()
-            self.await_rollout()
             for tag in RELEASED, "new":
                 self.step(f"the new chart with the image {tag}")
                 self.upgrade(f"image.tag={tag}")
@@ -194,3 +186,12 @@ class ReleasedChart(KubernetesTest):
         self.step("one override passes both the chart's check and the Job")
         self.upgrade("replicas=2", override(self.assert_refused("would drop members", self.upgrade, "replicas=2")))
         self.assertEqual(2, self.stateful_set()["spec"]["replicas"])
+
+    def test_an_installation_of_an_older_chart_is_stopped_and_started_as_the_changelog_says(self):
+        self.install(chart=self.chart_of("980629bd"))  # the last chart without checks
+        self.gokafka("produce", "orders", "before")
+        self.upgrade("replicas=0")
+        self.await_rollout()
+        self.upgrade("replicas=3")
+        self.await_rollout()
+        self.assertEqual("before", self.gokafka("consume", "orders").strip())

@@ -67,22 +67,6 @@ class WithHelm(ChecksTest):
         self.assertIn("kubectl delete pod gokafka-0 gokafka-1", self.kubelet.job_log)
         self.until("two pods have old values", lambda: run(*listing, "-o=name").split() == ["pod/gokafka-0", "pod/gokafka-1"])
 
-    def test_an_installation_of_the_earlier_chart_mends_its_first_pod_alone(self):
-        self.install(chart=self.earlier_chart())
-        self.lose_first_pod()
-        before = self.containers()[1:]
-        refusal = self.assert_refused("two updates", self.upgrade, "updateStrategy.type=OnDelete")
-        first, second = re.findall(r"set (updateStrategy\S+)", refusal)
-        self.assertIn("Nothing checks a rollback", self.upgrade(first))
-        self.upgrade(second, CHANGE)
-        run("kubectl", "delete", "pod", "gokafka-0")
-        self.kubelet.unschedulable = set()
-        self.await_ready_pods(3)
-        self.assertIn("--set=retention-time=3d", self.api.all("pods")["gokafka-0"]["spec"]["containers"][0]["args"])
-        self.assertEqual(before, self.containers()[1:])
-        self.upgrade("updateStrategy.type=RollingUpdate")
-        self.await_rollout()
-
 
 class WithoutLookup(ChecksTest):
     def test_neither_a_rejected_sync_nor_a_stop_lets_the_next_sync_pass(self):
