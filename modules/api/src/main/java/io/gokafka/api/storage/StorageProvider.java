@@ -1,9 +1,12 @@
 package io.gokafka.api.storage;
 
+import io.gokafka.api.LogId;
 import io.gokafka.api.config.ConfigKey;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleConsumer;
 
 /**
  * The entry point of a storage plugin, discovered by {@link java.util.ServiceLoader} and selected by name ({@code storage=...}).
@@ -50,7 +53,7 @@ public interface StorageProvider {
     Storage open(StorageContext context);
 
     /**
-     * Like {@link #open(StorageContext)}, for a storage engine whose format depends on the feature level, or that can delay its writes
+     * Like {@link #open(StorageContext)}, for a storage engine that can delay its writes
      * until a sync. This is the method that the broker calls. A provider that wraps another provider forwards the call.
      *
      * <p>Optional: by default, {@code use} is ignored.
@@ -60,15 +63,30 @@ public interface StorageProvider {
     }
 
     /**
-     * Whether a directory's format differs from the one that an empty directory would get at a feature level. If so, {@code gokafka storage
-     * convert} copies the data to that level's format. Changes nothing.
+     * Whether a directory has an outdated format, which must be {@linkplain #convert converted} before it can be opened. Changes nothing.
      *
-     * <p>Optional: by default, a storage engine has a single format.
+     * <p>Optional: by default, a storage engine opens every format that it has ever written.
      *
      * @throws StorageException if the directory cannot be read
      */
-    default boolean needsConversion(StorageContext context, int featureLevel) {
+    default boolean needsConversion(StorageContext context) {
         return false;
+    }
+
+    /**
+     * Converts a directory that {@linkplain #needsConversion needs it} to the current format, in place. The broker calls this at startup,
+     * before {@link #open}. The result must be readable by the previous release, so that an upgrade can be rolled back.
+     *
+     * <p><b>Durability and failure.</b> Durable on return. If the call fails or the process is killed, nothing is lost, and the next call
+     * continues. A corrupt log does not fail the conversion, but {@link Storage#open} must throw {@link CorruptLogException} for it afterward.
+     *
+     * @param progress receives the completed fraction, from 0 to 1; an exception from it ends the call
+     * @return the corrupt logs, each with a description for the operator
+     * @throws CorruptLogException if the data shared by all logs is corrupt; {@code open} must then throw it too
+     * @throws StorageException if the disk fails or lacks space; the message says how many bytes are missing
+     */
+    default Map<LogId, String> convert(StorageContext context, DoubleConsumer progress) {
+        throw new UnsupportedOperationException("storage=" + name() + " has no format to convert");
     }
 
     /**

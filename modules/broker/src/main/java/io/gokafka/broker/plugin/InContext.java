@@ -3,6 +3,7 @@ package io.gokafka.broker.plugin;
 import static io.gokafka.broker.plugin.PluginContext.withContextLoader;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.LogId;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.consensus.Consensus;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleConsumer;
 
 /** Provider wrappers that set the plugin's context class loader for each call, so that callers cannot forget to. */
 final class InContext {
@@ -71,8 +73,13 @@ final class InContext {
         }
 
         @Override
-        public boolean needsConversion(StorageContext context, int featureLevel) {
-            return withContextLoader(plugin, () -> plugin.needsConversion(context, featureLevel));
+        public boolean needsConversion(StorageContext context) {
+            return withContextLoader(plugin, () -> plugin.needsConversion(context));
+        }
+
+        @Override
+        public Map<LogId, String> convert(StorageContext context, DoubleConsumer progress) {
+            return withContextLoader(plugin, () -> plugin.convert(context, progress));
         }
 
         @Override

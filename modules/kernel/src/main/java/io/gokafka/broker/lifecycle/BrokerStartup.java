@@ -44,12 +44,12 @@ import io.gokafka.broker.http.KnownHosts;
 import io.gokafka.broker.http.StatusHandler;
 import io.gokafka.broker.identity.DiskProgress;
 import io.gokafka.broker.offline.Folders;
+import io.gokafka.broker.offline.FormatConversion;
 import io.gokafka.broker.offline.StoredAddresses;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.OpenPorts;
-import io.gokafka.broker.state.FeatureLevel;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -159,7 +159,7 @@ public final class BrokerStartup {
         Admission admission = new Admission(directory, config, calls, answers, running);
         admission.await();
         OtherCopy otherCopy = new LeaderElsewhere(calls, config.joinAddresses(), status);
-        Storage storage = openStorage(directory, choice.in(answers.defaultStorage()), calls, otherCopy);
+        Storage storage = openStorage(directory, choice.in(answers.defaultStorage()), calls, otherCopy, status);
         beginHistory(directory, identity, storage);
         Consensus started = startConsensus(identity, security.ports());
         Consensus consensus = parts.add("consensus", instances.watch(started));
@@ -197,17 +197,21 @@ public final class BrokerStartup {
         return plugins.settings().get(IdentityKeys.HOLD_FEATURE_LEVEL);
     }
 
-    private Storage openStorage(DataDirectory directory, StorageChoice choice, MemberCalls calls, OtherCopy otherCopy) {
+    private Storage openStorage(
+            DataDirectory directory, StorageChoice choice, MemberCalls calls, OtherCopy otherCopy, StatusView status)
+            throws InterruptedException {
         Identity identity = calls.own().identity();
         StorageProvider provider = plugins.storages().announce(choice);
-        StorageLevel level = new StorageLevel(calls, config.joinAddresses(), holdsLevel(), answers.defaultStorage());
-        StorageUse use = new StorageUse(level, config.durability() == Durability.SYNC);
+        StorageUse use = new StorageUse(config.durability() == Durability.SYNC);
         deleteUnlessFounded(directory);
+        FormatConversion.run(
+                provider, context(directory.storageFolder(), identity), why -> status.waitsForRepair(Optional.of(why)));
+        status.waitsForRepair(Optional.empty());
         Storage storage = parts.add(
                 "storage",
                 new StorageRepair(directory, identity, otherCopy, Clock.systemUTC())
                         .open(folder -> provider.open(context(folder, identity), use)));
-        noteOlderFormat(provider, context(directory.storageFolder(), identity));
+
         return storage;
     }
 
@@ -317,16 +321,6 @@ public final class BrokerStartup {
                         context(folder, identity),
                         plugins.betweenBrokers().name())
                 : Map.of();
-    }
-
-    private static void noteOlderFormat(StorageProvider provider, StorageContext context) {
-        if (provider.needsConversion(context, FeatureLevel.NEWEST.number())) {
-            LOG.log(
-                    Level.INFO,
-                    "{0} uses an older storage format. Once the upgrade is complete, convert it with ''gokafka storage convert --to {1}''",
-                    context.directory(),
-                    provider.name());
-        }
     }
 
     /** Records this startup. A full disk must not prevent the broker from starting, and the disk probe retries the write. */

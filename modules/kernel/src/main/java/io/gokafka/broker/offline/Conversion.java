@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Migrates all of a broker's logs, votes and snapshots to another storage engine, or to another format of the same engine.
+ * Migrates all of a broker's logs, votes and snapshots to another storage engine.
  *
  * <p><b>Crash safety.</b> The new storage is built in its own directory, and nothing refers to it until it has been closed, reopened and
  * compared byte for byte with the old one. A single atomic update of {@code broker.properties} then makes it the broker's data. A broker
@@ -49,7 +49,6 @@ public final class Conversion {
     private final LogConfig config;
     private final ConversionListener listener;
     private long bytes;
-    private int featureLevel;
 
     /**
      * Creates a conversion without starting it.
@@ -85,7 +84,7 @@ public final class Conversion {
         Path target = broker.path().resolve(folder.name());
         new OldFolders(broker).removeUnfinished(folder);
         Folders.checkSpace(source, target);
-        featureLevel = StoredLevel.read(from, context(source));
+
         Folders.create(target);
         int logs;
         try (Storage old = open(from, source)) {
@@ -167,7 +166,7 @@ public final class Conversion {
     }
 
     private Storage open(StorageProvider provider, Path folder) {
-        return provider.open(context(folder), new StorageUse(() -> featureLevel, true));
+        return provider.open(context(folder), StorageUse.SYNCED);
     }
 
     private StorageContext context(Path folder) {

@@ -1,5 +1,6 @@
 package io.gokafka.storage.rocksdb;
 
+import io.gokafka.api.LogId;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.storage.CorruptLogException;
 import io.gokafka.api.storage.Storage;
@@ -10,7 +11,9 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.storage.StorageUse;
 import io.gokafka.storage.rocksdb.common.NativeLibrary;
 import io.gokafka.storage.rocksdb.common.RocksSettings;
-import io.gokafka.storage.rocksdb.legacy.LegacyLayout;
+import io.gokafka.storage.rocksdb.legacy.LayoutConversion;
+import io.gokafka.storage.rocksdb.legacy.LayoutFiles;
+import io.gokafka.storage.rocksdb.legacy.LegacyInspection;
 import io.gokafka.storage.rocksdb.shared.SharedInspection;
 import io.gokafka.storage.rocksdb.shared.SharedStorage;
 import io.gokafka.storage.rocksdb.shared.StorageDirectory;
@@ -18,24 +21,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleConsumer;
 
 /**
- * The {@code rocksdb} storage engine: all partitions append to shared files, which RocksDB indexes. A directory created below feature level
- * 13 has the legacy layout, with the logs themselves inside RocksDB, and keeps it until it is converted.
+ * The {@code rocksdb} storage engine: all partitions append to shared files, which RocksDB indexes. A directory with the
+ * legacy layout, in which the logs themselves are inside RocksDB, can only be inspected and converted.
  *
  * <p><b>Durability and failure.</b> Opening makes whatever survived a crash durable. Corruption that could affect any of the logs is
  * reported as a {@link CorruptLogException}.
  */
 public final class RocksStorageProvider implements StorageProvider {
-    private static final int SHARED_LOG_LEVEL = 13;
-
-    private enum Layout {
-        NONE,
-        DATABASE,
-        SHARED_LOG
-    }
-
     /** Required by the service loader. */
     public RocksStorageProvider() {}
 
@@ -56,12 +53,12 @@ public final class RocksStorageProvider implements StorageProvider {
 
     @Override
     public boolean recognises(Path directory) {
-        return layoutOf(directory) != Layout.NONE;
+        return isLegacy(directory) || hasSharedLog(directory);
     }
 
     @Override
     public Storage open(StorageContext context) {
-        return open(context, new StorageUse(() -> SHARED_LOG_LEVEL, false));
+        return open(context, new StorageUse(false));
     }
 
     @Override
@@ -70,20 +67,25 @@ public final class RocksStorageProvider implements StorageProvider {
         if (!Files.isDirectory(context.directory()) || !Files.isWritable(context.directory())) {
             throw new StorageException("the storage path " + context.directory() + " is not a writable directory");
         }
-        boolean isShared = switch (layoutOf(context.directory())) {
-            case NONE -> use.featureLevel().getAsInt() >= SHARED_LOG_LEVEL;
-            case DATABASE -> false;
-            case SHARED_LOG -> true;
-        };
-        return isShared
-                ? SharedStorage.open(context, settings, !use.syncsAppends())
-                : LegacyLayout.open(context, settings);
+        if (isLegacy(context.directory())) {
+            LayoutConversion.checkConvertible(context.directory(), settings);
+        }
+        if (needsConversion(context)) {
+            throw new StorageException(
+                    context.directory() + " has the legacy RocksDB layout, or is still being converted from it:"
+                            + " run 'gokafka storage convert --to rocksdb' on its data directory first");
+        }
+        return SharedStorage.open(context, settings, !use.syncsAppends());
     }
 
     @Override
-    public boolean needsConversion(StorageContext context, int featureLevel) {
-        return layoutOf(context.directory())
-                == (featureLevel >= SHARED_LOG_LEVEL ? Layout.DATABASE : Layout.SHARED_LOG);
+    public boolean needsConversion(StorageContext context) {
+        return isLegacy(context.directory()) || new LayoutFiles(context.directory()).isConverting();
+    }
+
+    @Override
+    public Map<LogId, String> convert(StorageContext context, DoubleConsumer progress) {
+        return new LayoutConversion(context, RocksSettings.of(context.settings()), progress).run();
     }
 
     @Override
@@ -101,24 +103,26 @@ public final class RocksStorageProvider implements StorageProvider {
             throw new StorageException("storage directory " + context.directory() + " does not exist");
         }
         RocksSettings settings = RocksSettings.of(context.settings());
-        return Optional.of(
-                switch (layoutOf(context.directory())) {
-                    case NONE -> throw new StorageException("no logs found in " + context.directory());
-                    case DATABASE -> LegacyLayout.inspect(context, settings);
-                    case SHARED_LOG -> SharedInspection.open(context.directory(), settings, salvages);
-                });
+        if (isLegacy(context.directory())) {
+            return Optional.of(new LegacyInspection(context.directory(), settings));
+        }
+        if (!hasSharedLog(context.directory())) {
+            throw new StorageException("no logs found in " + context.directory());
+        }
+        return Optional.of(SharedInspection.open(context.directory(), settings, salvages));
     }
 
-    private static Layout layoutOf(Path directory) {
+    private static boolean isLegacy(Path directory) {
         try {
-            boolean hasDatabase = LegacyLayout.isIn(directory);
-            boolean hasSharedLog = new StorageDirectory(directory).hasSharedLog();
-            if (hasDatabase && hasSharedLog) {
-                throw new StorageException(
-                        directory
-                                + " contains both a shared log and a legacy RocksDB database (db, synced): move one of them elsewhere");
-            }
-            return hasSharedLog ? Layout.SHARED_LOG : hasDatabase ? Layout.DATABASE : Layout.NONE;
+            return new LayoutFiles(directory).isLegacy();
+        } catch (IOException e) {
+            throw new StorageException("cannot read the storage directory " + directory, e);
+        }
+    }
+
+    private static boolean hasSharedLog(Path directory) {
+        try {
+            return new StorageDirectory(directory).hasSharedLog();
         } catch (IOException e) {
             throw new StorageException("cannot read the storage directory " + directory, e);
         }

@@ -1,6 +1,6 @@
 /**
- * The storage {@code rocksdb}. The provider chooses a directory's layout: the {@linkplain io.gokafka.storage.rocksdb.shared shared log}, or the
- * {@linkplain io.gokafka.storage.rocksdb.legacy database of whole logs} that earlier versions read.
+ * The {@code rocksdb} storage plugin. It keeps all logs in a {@linkplain io.gokafka.storage.rocksdb.shared shared log}, and converts the
+ * {@linkplain io.gokafka.storage.rocksdb.legacy legacy layout} to one.
  */
 @NullMarked
 package io.gokafka.storage.rocksdb;

@@ -9,8 +9,8 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.broker.config.LogKeys;
 import io.gokafka.broker.offline.Conversion;
 import io.gokafka.broker.offline.Folders;
+import io.gokafka.broker.offline.FormatConversion;
 import io.gokafka.broker.offline.StoppedBroker;
-import io.gokafka.broker.offline.StoredLevel;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
@@ -21,8 +21,6 @@ import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Progress;
 import java.io.IOException;
-import java.time.Clock;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 @Declaration(
@@ -31,10 +29,11 @@ import org.jspecify.annotations.Nullable;
         examples = "gokafka storage convert --from file --to rocksdb ./data/node1",
         details = """
                 DIR is the broker's `data-dir`, and `--to` is required. [Converts the data to another storage
-                engine](docs/operations/storage.md#change-the-storage-plugin), or [to the current format after an
-                upgrade](docs/reference/upgrade-steps.md#the-legacy-rocksdb-layout), then reads it all back to verify it.
+                engine](docs/operations/storage.md#change-the-storage-plugin), then reads it all back to verify it.
                 You can safely interrupt or kill the command and rerun it to resume; the broker uses the old data until
                 the conversion is complete. The old data is kept alongside the new until you pass `--delete-source`.
+                With the current engine as `--to`, the command converts [an outdated
+                format](docs/operations/storage.md#the-legacy-rocksdb-layout) in place, as the next startup would.
                 """)
 public final class StorageConvertCommand implements Command {
     @Parameter(
@@ -70,12 +69,13 @@ public final class StorageConvertCommand implements Command {
             StorageProvider toProvider = storage.provider(invocation, target);
             long total = Folders.size(broker.storageFolder());
             ConversionProgress listener = new ConversionProgress(progress, total);
-            Optional<String> needless =
-                    broker.storage().equals(target) ? whyNeedless(invocation, broker, toProvider) : Optional.empty();
-            if (needless.isPresent() && target.equals(from)) {
-                throw CliException.usage("--from and --to are both '" + target + "'; there is nothing to convert");
+            if (from != null && !from.equals(broker.storage()) && !target.equals(broker.storage())) {
+                throw CliException.usage(
+                        "--from: the data was written by storage=" + broker.storage() + ", not " + from);
             }
-            String done = needless.isPresent() ? needless.get() : convert(invocation, broker, toProvider, listener);
+            String done = target.equals(broker.storage())
+                    ? convertFormat(invocation, broker, toProvider, progress)
+                    : convert(invocation, broker, toProvider, listener);
             String rest = deleteSource ? deleted(Conversion.deleteOld(broker, listener)) : "";
             progress.end();
             output.showLine(
@@ -92,43 +92,36 @@ public final class StorageConvertCommand implements Command {
         }
     }
 
-    /** For data that is the target's already. Empty when the data's format is not that of the cluster's feature level. */
-    private Optional<String> whyNeedless(Invocation invocation, StoppedBroker broker, StorageProvider provider)
+    private String convertFormat(
+            Invocation invocation, StoppedBroker broker, StorageProvider provider, Progress progress)
             throws IOException {
-        StorageContext context =
-                new StorageContext(broker.storageFolder(), storage.settings(invocation, provider), Clock.systemUTC());
-        String already = "broker '" + broker.id() + "' already uses storage=" + provider.name();
-        boolean isOutdated = provider.needsConversion(context, Integer.MAX_VALUE);
-        if (!isOutdated && !provider.needsConversion(context, 0)) {
-            return Optional.of(already);
+        StorageContext context = storage.context(invocation, broker);
+        if (!provider.needsConversion(context)) {
+            if (provider.name().equals(from)) {
+                throw CliException.usage("--from and --to are both '" + from + "'; there is nothing to convert");
+            }
+            return "broker '" + broker.id() + "' already uses storage=" + provider.name();
         }
-        int level = StoredLevel.read(provider, context);
-        if (provider.needsConversion(context, level)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                isOutdated
-                        ? already + ", in the format of feature level " + level
-                                + ". To get the newer format, finish the upgrade, run this broker at the new level, and convert again"
-                        : already);
+        long total = Folders.size(context.directory());
+        StringBuilder result = new StringBuilder(
+                "converted " + context.directory() + " to the current format and verified the result");
+        provider.convert(context, done -> progress.update("convert", (long) (done * total), total))
+                .forEach((log, how) -> result.append('\n').append(FormatConversion.describeCorrupt(log, how)));
+        return result.toString();
     }
 
     private String convert(
             Invocation invocation, StoppedBroker broker, StorageProvider toProvider, ConversionProgress listener)
             throws IOException {
-        if (from != null && !from.equals(broker.storage())) {
-            throw CliException.usage("--from: the data was written by storage=" + broker.storage() + ", not " + from);
-        }
+        storage.checkConverted(invocation, broker);
         StorageProvider fromProvider = storage.provider(invocation, broker.storage());
         Settings settings = storage.settings(invocation, fromProvider, toProvider);
         LogConfig config = new LogConfig(settings.get(LogKeys.SEGMENT_BYTES), settings.get(LogKeys.SEGMENT_AGE));
         Conversion.Result result = new Conversion(broker, fromProvider, toProvider, settings, config, listener).run();
         return "converted " + Amounts.plural(result.logs(), "log") + ", " + Amounts.bytes(result.bytes())
-                + (fromProvider.name().equals(toProvider.name())
-                        ? ", to the format of this broker's last known feature level, and verified the result\nnow start the broker\n"
-                        : ", from " + fromProvider.name() + " to " + toProvider.name()
-                                + ", and verified the result\nnow set storage=" + toProvider.name()
-                                + " in the broker's configuration (or leave it unset) and start the broker\n")
+                + ", from " + fromProvider.name() + " to " + toProvider.name()
+                + ", and verified the result\nnow set storage=" + toProvider.name()
+                + " in the broker's configuration (or leave it unset) and start the broker\n"
                 + (deleteSource
                         ? ""
                         : "the old data is kept in " + result.oldFolder()

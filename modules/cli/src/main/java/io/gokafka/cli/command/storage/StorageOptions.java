@@ -76,6 +76,21 @@ final class StorageOptions {
                 });
     }
 
+    /** Rejects data that the storage plugin can inspect, but not open. */
+    void checkConverted(Invocation invocation, StoppedBroker broker) {
+        if (provider(invocation, broker.storage()).needsConversion(context(invocation, broker))) {
+            throw CliException.failed(
+                    "the data has an outdated format, and nothing was changed: run 'gokafka storage convert --to "
+                            + broker.storage() + " " + broker.path() + "' first");
+        }
+    }
+
+    /** The context of the broker's current storage. */
+    StorageContext context(Invocation invocation, StoppedBroker broker) {
+        Settings all = settings(invocation, provider(invocation, broker.storage()));
+        return new StorageContext(broker.storageFolder(), all, Clock.systemUTC());
+    }
+
     /** The broker's settings, and those of some plugins. */
     Settings settings(Invocation invocation, StorageProvider... plugins) {
         return load(invocation)
@@ -104,8 +119,7 @@ final class StorageOptions {
             StoppedBroker broker,
             BiFunction<StorageProvider, StorageContext, Optional<StorageInspection>> how) {
         StorageProvider provider = provider(invocation, broker.storage());
-        Settings all = settings(invocation, provider);
-        return how.apply(provider, new StorageContext(broker.storageFolder(), all, Clock.systemUTC()))
+        return how.apply(provider, context(invocation, broker))
                 .orElseThrow(() -> CliException.failed("storage plugin '" + provider.name()
                         + "' does not support read-only access, which this command requires"));
     }

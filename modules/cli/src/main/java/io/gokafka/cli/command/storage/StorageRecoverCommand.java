@@ -105,6 +105,7 @@ public final class StorageRecoverCommand implements Command {
         Map<Path, String> exports = readExports();
         try (StoppedBroker broker = acceptLoss ? StoppedBroker.toChange(directory) : StoppedBroker.toRead(directory)) {
             storage.checkRecoverable(invocation, broker);
+            storage.checkConverted(invocation, broker);
             Recovery recovery;
             try (StorageInspection inspection = storage.inspect(invocation, broker)) {
                 recovery = Recovery.plan(broker, inspection, exports);
@@ -120,6 +121,7 @@ public final class StorageRecoverCommand implements Command {
         try (StoppedBroker broker = StoppedBroker.toRead(directory);
                 StorageInspection inspection = storage.inspect(invocation, broker)) {
             storage.checkRecoverable(invocation, broker);
+            storage.checkConverted(invocation, broker);
             Files.writeString(file, Recovery.export(broker, inspection));
             output.showLine(
                     invocation.out(),

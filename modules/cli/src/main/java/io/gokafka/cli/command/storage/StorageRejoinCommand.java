@@ -10,7 +10,6 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.api.storage.StorageUse;
 import io.gokafka.broker.offline.Rejoin;
 import io.gokafka.broker.offline.StoppedBroker;
-import io.gokafka.broker.offline.StoredLevel;
 import io.gokafka.cli.command.shared.Command;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
@@ -56,11 +55,10 @@ public final class StorageRejoinCommand implements Command {
     }
 
     private Path keepOnlyReplicas(Invocation invocation, StoppedBroker broker) {
+        storage.checkConverted(invocation, broker);
         List<LogId> logs;
-        int level;
         try (StorageInspection inspection = storage.inspect(invocation, broker)) {
             logs = Rejoin.onlyReplicas(broker, inspection);
-            level = StoredLevel.of(inspection);
         }
         StorageProvider provider = storage.provider(invocation, broker.storage());
         Settings settings = storage.settings(invocation, provider);
@@ -70,7 +68,6 @@ public final class StorageRejoinCommand implements Command {
                         broker,
                         logs,
                         folder -> provider.open(
-                                new StorageContext(folder, settings, Clock.systemUTC()),
-                                new StorageUse(() -> level, true)));
+                                new StorageContext(folder, settings, Clock.systemUTC()), StorageUse.SYNCED));
     }
 }

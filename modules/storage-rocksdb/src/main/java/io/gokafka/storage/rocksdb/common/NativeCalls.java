@@ -33,9 +33,6 @@ public final class NativeCalls {
 
     private static final Executor POOL = pool("rocksdb-call-", THREADS);
 
-    /** A small pool, because each large read also uses native memory. */
-    private static final Executor LARGE_READS = pool("rocksdb-read-", 4);
-
     private static volatile long waryUntil = System.nanoTime();
 
     private NativeCalls() {}
@@ -70,11 +67,6 @@ public final class NativeCalls {
         } finally {
             CARRIERS.release();
         }
-    }
-
-    /** Runs a read that spends milliseconds copying. On the carriers, such reads by many consumers would delay every commit. */
-    public static <T extends @Nullable Object, E extends Exception> T callLarge(Call<T, E> call) throws E {
-        return Thread.currentThread().isVirtual() ? new HandedCall<>(call).runOn(LARGE_READS) : call.run();
     }
 
     /** Runs a long call, which may wait for other threads. A virtual thread hands it to a dedicated platform thread. */

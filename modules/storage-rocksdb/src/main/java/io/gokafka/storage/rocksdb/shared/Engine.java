@@ -38,7 +38,7 @@ final class Engine implements AutoCloseable {
      * @param fileBytes the size at which the shared log rolls to a new file
      * @param writesThrough see {@link SharedLog.Options}
      * @param direct creates the direct I/O of each start of the engine
-     * @param inBackground false in tests: checkpoints and indexing then run on the caller's thread, space is freed only through
+     * @param inBackground false in tests and conversions: checkpoints and indexing then run on the caller's thread, space is freed only through
      *     {@link #reclaimer}, and {@code clock} is treated as monotonic
      */
     record Options(

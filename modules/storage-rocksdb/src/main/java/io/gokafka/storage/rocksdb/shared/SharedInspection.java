@@ -147,7 +147,9 @@ public final class SharedInspection implements StorageInspection {
 
     @Override
     public void salvageAside(LogId id, SalvageListener listener) {
-        salvage(KeptLogs.requireNameOf(id), listener);
+        LogId name = KeptLogs.requireNameOf(id);
+        find(name).damage().ifPresent(listener::gap);
+        salvage(name, listener);
     }
 
     private LogImage find(LogId id) {

@@ -66,18 +66,23 @@ public final class SharedStorage implements Storage {
      * @throws CorruptLogException when damage may have touched any log
      */
     public static Storage open(StorageContext context, RocksSettings settings, boolean writesThrough) {
+        return new SharedStorage(options(context, settings, writesThrough, true));
+    }
+
+    static Engine.Options options(
+            StorageContext context, RocksSettings settings, boolean writesThrough, boolean inBackground) {
         StorageDirectory directory = new StorageDirectory(context.directory());
         int cacheBytes = writesThrough ? 0 : DirectWrites.cacheBytes(context.directory());
-        return new SharedStorage(new Engine.Options(
+        return new Engine.Options(
                 directory,
                 settings,
                 fileBytes(context.directory(), settings),
                 context.clock(),
                 writesThrough,
                 () -> new DirectWrites(cacheBytes, DirectPolicy.create()),
-                true,
+                inBackground,
                 new PacedAdvice((file, ranges) -> PageCache.willNeed(file, ranges)),
-                new SpaceWatch()));
+                new SpaceWatch());
     }
 
     /** A small disk gets small files. A rewrite needs room for a file's live bytes, and a full disk has only the broker's reserve. */

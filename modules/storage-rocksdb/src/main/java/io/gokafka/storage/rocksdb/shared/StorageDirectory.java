@@ -11,6 +11,9 @@ import java.util.function.BiConsumer;
 
 /** The directory of a storage with a shared log. */
 public record StorageDirectory(Path path) {
+    /** The files and directories that hold a closed shared log, apart from its marker and its reserve. */
+    public static final List<String> CONTENTS = List.of("log", "checkpoint.1", "checkpoint.2", "index", "index-size");
+
     private static final String MARKER_TEXT = """
             This directory has a shared log, which gokafka writes from feature level 13 on.
             Earlier versions expect a database here. This file keeps them from starting with empty logs.

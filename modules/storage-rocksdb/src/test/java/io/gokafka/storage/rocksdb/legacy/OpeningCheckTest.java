@@ -5,17 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.ReplicaStore;
-import io.gokafka.storage.rocksdb.common.RocksSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,137 +21,166 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDBException;
 
-/** An opening ends, whatever type a record has, and never shows an earlier state of the manifest as the database. */
+/** A database that is corrupt as a whole is reported as such, and is never converted in an earlier state. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("ci")
 class OpeningCheckTest {
     private static final int BLOCK = 32_768;
     private static final int HEADER = 7;
-    private static final int ENTRIES = 100;
-    private static final int SIZE = 500;
 
     @TempDir
-    Path directory;
+    Path root;
 
-    @TempDir
-    Path copy;
+    private LegacyDirectory directory;
 
     @BeforeEach
-    void write() throws IOException {
-        try (World world = World.open(directory)) {
-            ReplicaStore store = world.open(World.LOG);
-            for (int i = 0; i < ENTRIES; i++) {
-                World.fill(store, 1, SIZE);
-                store.log().sync();
-            }
-        }
-        World.copy(directory, copy);
+    void unpack() throws IOException {
+        directory = LegacyDirectory.unpack(root.resolve("storage"));
+    }
+
+    /** The broker quarantines the directory only if opening it reports the corruption too. */
+    private String assertCorrupt() throws IOException {
+        List<String> names = directory.names();
+        String message =
+                assertThrows(CorruptLogException.class, directory::convert).getMessage();
+        assertThrows(CorruptLogException.class, directory::open);
+        assertEquals(names, directory.names());
+        return String.valueOf(message);
+    }
+
+    private void assertConvertsWhole() throws IOException {
+        assertEquals(Map.of(), directory.convert());
+        assertEquals(
+                LegacyDirectory.expected(Files.createTempDirectory(root, "expected"))
+                        .contents(),
+                directory.contents());
+    }
+
+    @Test
+    void recordedDamageHoldsUntilTheOperatorDeletesTheRecord() throws IOException {
+        Path mark = Files.writeString(directory.path().resolve("damaged"), "bad block\n");
+        assertTrue(assertCorrupt().contains("bad block"));
+        Files.delete(mark);
+        assertConvertsWhole();
+    }
+
+    @Test
+    void aMissingBlobFileIsDamage() throws IOException {
+        Files.delete(directory.file(".blob"));
+        assertTrue(assertCorrupt().contains(".blob"));
+    }
+
+    @Test
+    void aMissingDatabaseIsDamage() throws IOException {
+        Files.move(directory.path().resolve("db"), root.resolve("elsewhere"));
+        var _ = assertCorrupt();
+    }
+
+    @Test
+    void lostSyncedWritesAreDamage() throws IOException {
+        Files.write(wal(), Arrays.copyOf(Files.readAllBytes(wal()), BLOCK));
+        assertTrue(assertCorrupt().contains("had already been fsynced"));
     }
 
     @Test
     void inTheManifestARecycledTypeIsDamage() throws IOException {
-        Path manifest = copy.resolve("db")
-                .resolve(Files.readString(copy.resolve("db/CURRENT")).strip());
-        for (int record : records(manifest, 0)) {
+        byte[] original = Files.readAllBytes(manifest());
+        for (int record : records(manifest(), 0)) {
             for (int type : List.of(5, 6, 7, 8, 11, 131)) {
-                setType(manifest, record, type);
-                String told = String.valueOf(assertThrows(CorruptLogException.class, () -> World.open(copy))
-                        .getMessage());
-                assertTrue(told.contains("byte " + record + " of " + manifest), told);
+                Files.write(manifest(), original);
+                setType(manifest(), record, type);
+                String message = assertCorrupt();
+                assertTrue(message.contains("byte " + record + " of " + manifest()), message);
             }
         }
     }
 
     @Test
-    @Tag("long")
     void aWriteAheadLogMayBeTornWithAnyType() throws IOException {
-        for (int type = 0; type < 256; type++) {
-            World.copy(directory, copy);
+        byte[] original = Files.readAllBytes(wal());
+        for (int type = 255; type >= 0; type--) {
+            Files.write(wal(), original);
             Files.write(
                     wal(),
                     new byte[] {1, 2, 3, 4, 5, 0, (byte) type, 9, 9, 9, 9, 9, 9, 9, 9, 9},
                     StandardOpenOption.APPEND);
-            assertWhole();
+            OpeningCheck.repairTornWal(directory.path().resolve("db"));
+            directory.inspect().close();
         }
+        assertConvertsWhole();
     }
 
     @Test
     void aSyncedRecordThatHasLostOnlyItsTypeIsRead() throws IOException {
         setType(wal(), records(wal(), BLOCK).get(2), 5);
-        assertWhole();
+        assertConvertsWhole();
     }
 
     @Test
     void aSyncedRecordThatHasLostMoreIsDamage() throws IOException {
         int record = records(wal(), BLOCK).get(2);
         setType(wal(), record, 5);
-        byte[] bytes = Files.readAllBytes(wal());
-        bytes[record + HEADER] ^= 1;
-        Files.write(wal(), bytes);
-        assertThrows(CorruptLogException.class, () -> World.open(copy));
+        LegacyDirectory.flip(wal(), record + HEADER);
+        var _ = assertCorrupt();
     }
 
     @Test
-    void anInspectionTellsItAndChangesNothing() throws IOException {
+    void anInspectionReportsARecycledTypeAndChangesNothing() throws IOException {
         setType(wal(), records(wal(), 0).get(2), 5);
         byte[] before = Files.readAllBytes(wal());
-        RocksSettings settings = RocksSettings.of(new Settings(Map.of()));
-        assertThrows(CorruptLogException.class, () -> RocksInspection.open(copy, settings, Clock.systemUTC()));
+        assertThrows(CorruptLogException.class, directory::inspect);
         assertArrayEquals(before, Files.readAllBytes(wal()));
     }
 
     @Test
-    void aManifestThatEndsAtAnEarlierRecordIsDamageOrLosesNothing() throws IOException {
-        int flushes = 2; // too few for a merge, which would delete tables that the earlier states name
-        try (World world = World.open(directory)) {
-            ReplicaStore store = world.open(World.LOG);
-            for (int i = 0; i <= flushes; i++) {
-                World.fill(store, ENTRIES, SIZE);
-                store.log().sync();
-                if (i < flushes) {
-                    world.storage().database().merger().flush();
-                }
+    void aManifestThatEndsAtAnEarlierRecordIsDamageOrLosesNothing() throws IOException, RocksDBException {
+        directory.change((rocks, _) -> {
+            try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
+                rocks.put(new byte[] {'X'}, new byte[1]);
+                rocks.flush(flush);
+                rocks.put(new byte[] {'Y'}, new byte[1]);
             }
-        }
-        assertTrue(toldOfEachCut((flushes + 2) * ENTRIES).contains("the changes in between are missing"));
+        });
+        assertTrue(errorsOfEachCut().contains("the changes in between are missing"));
     }
 
     @Test
     void aManifestThatEndsBeforeAColumnFamilyIsDamage() throws IOException {
-        assertTrue(toldOfEachCut(ENTRIES).contains("ends after 3 of 4 column families"));
+        assertTrue(errorsOfEachCut().contains("ends after 3 of 4 column families"));
     }
 
-    /** Cuts the manifest before each record. What opens then has all entries; returns what is told of the rest. */
-    private String toldOfEachCut(int entries) throws IOException {
-        String name = "db/" + Files.readString(directory.resolve("db/CURRENT")).strip();
-        byte[] manifest = Files.readAllBytes(directory.resolve(name));
-        StringBuilder told = new StringBuilder();
-        for (int record : records(directory.resolve(name), 0)) {
-            World.copy(directory, copy);
-            Files.write(copy.resolve(name), Arrays.copyOf(manifest, record));
-            try (World world = World.open(copy)) {
-                assertEquals(World.texts(entries, SIZE), World.values(world.open(World.LOG)));
+    /** Cuts the manifest before each record. If the database still opens, each log must have all entries or report a gap. */
+    private String errorsOfEachCut() throws IOException {
+        byte[] original = Files.readAllBytes(manifest());
+        List<String> entries = directory.salvage(History.REPAIRED, false);
+        StringBuilder errors = new StringBuilder();
+        for (int record : records(manifest(), 0)) {
+            Files.write(manifest(), Arrays.copyOf(original, record));
+            try {
+                List<String> inWal = directory.salvage(History.REPAIRED, false);
+                assertTrue(inWal.equals(entries) || inWal.contains("gap"), inWal.toString());
+                List<String> inTables = directory.salvage(History.LARGE, false);
+                assertTrue(inTables.size() == 30 || inTables.contains("gap"), inTables.toString());
             } catch (CorruptLogException e) {
-                told.append(e.getMessage());
+                errors.append(e.getMessage());
             }
         }
-        return told.toString();
+        return errors.toString();
     }
 
-    private void assertWhole() {
-        try (World world = World.open(copy)) {
-            assertEquals(World.texts(ENTRIES, SIZE), World.values(world.open(World.LOG)));
-        }
+    private Path wal() throws IOException {
+        return directory.file(".log");
     }
 
-    private Path wal() {
-        return World.files(copy, ".log").getFirst();
+    private Path manifest() throws IOException {
+        return directory.file(Files.readString(directory.file("CURRENT")).strip());
     }
 
-    /** A file of the copy becomes that of the original, but for this. */
-    private void setType(Path file, int record, int type) throws IOException {
-        byte[] bytes = Files.readAllBytes(directory.resolve(copy.relativize(file)));
+    private static void setType(Path file, int record, int type) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
         bytes[record + HEADER - 1] = (byte) type;
         Files.write(file, bytes);
     }

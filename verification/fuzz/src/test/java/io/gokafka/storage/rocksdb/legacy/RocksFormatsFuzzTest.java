@@ -2,9 +2,6 @@ package io.gokafka.storage.rocksdb.legacy;
 
 import static io.gokafka.fuzz.Bytes.hex;
 
-import io.gokafka.api.storage.CorruptLogException;
-import io.gokafka.api.storage.EntryPosition;
-import io.gokafka.api.storage.TermStart;
 import io.gokafka.fuzz.Bytes;
 import io.gokafka.fuzz.Fuzz;
 import io.gokafka.storage.rocksdb.common.RecordFile;
@@ -19,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the plugin reads of RocksDB's files itself, and its own values in the database. */
+/** What the plugin reads of RocksDB's files itself. */
 @Tag("long")
 class RocksFormatsFuzzTest {
     private static final int HEADER = 7;
@@ -53,27 +50,5 @@ class RocksFormatsFuzzTest {
                     .putShort((short) length);
         }
         return bytes;
-    }
-
-    @Test
-    void values() throws Exception {
-        check(
-                "position",
-                bytes -> StoredPosition.decode(5, bytes),
-                StoredPosition::encode,
-                new StoredPosition(new EntryPosition(5, 2, 40, 43, 1000, 90, 1), 1000, 400));
-        check("piece", bytes -> Piece.decode(5, bytes), Piece::encode, new Piece(1, 5, 40));
-        check("start", Start::decode, Start::encode, Start.NEW);
-        check("term", bytes -> StoredTerm.decode(5, bytes), StoredTerm::encode, new TermStart(2, 5, 40));
-    }
-
-    private static <T> void check(String name, Fuzz.Parser<byte[], T> parser, Fuzz.Writer<T> writer, T value)
-            throws Exception {
-        Fuzz.of("rocksdb-" + name, parser)
-                .refusesWith(CorruptLogException.class)
-                .writesWith(writer)
-                .values(List.of(value))
-                .inputs(500)
-                .run();
     }
 }
