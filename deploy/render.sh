@@ -9,7 +9,6 @@ trap 'rm -rf "$work"' EXIT
 [ $# != 0 ] || {
   echo "# The settings that the chart accepts. Written by deploy/render.sh."
   sed -n 's/^#\([a-z0-9.-]*\)=.*/\1/p' "$here/../distribution/src/image/conf/gokafka.properties"
-  grep -o 'consensus\.jgroups[a-z.-]*[a-z]' "$here/../distribution/src/image/conf/gokafka.properties" # older names
 } >"$here/helm/gokafka/files/settings.txt"
 version=$(sed -n 's/^appVersion: //p' "$here/helm/gokafka/Chart.yaml")
 "$here/package.sh" "$version" "$work"

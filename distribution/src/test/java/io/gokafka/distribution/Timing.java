@@ -23,15 +23,12 @@ public enum Timing {
     List<String> settings() {
         return switch (this) {
             case PRODUCTION -> List.of();
-            // Released versions know only these older names, and each plugin reads its own.
             case RELAXED ->
                 List.of(
                         "avoid-suspect-brokers=false",
                         "disk-stall-timeout=1m",
-                        "consensus.jgroups.failure-timeout=10s",
-                        "consensus.jgroups.verify-timeout=2s",
-                        "consensus.jgroups-raft.failure-timeout=10s",
-                        "consensus.jgroups-raft.verify-timeout=2s");
+                        "consensus.failure-timeout=10s",
+                        "consensus.verify-timeout=2s");
         };
     }
 }
