@@ -48,16 +48,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the classic groups of one partition: {@link LiveGroup} decides, here it is brought to the state's thread, stored, and
- * answered. What is to be stored is settled by the group's next decision, which is asked for as soon as the outcome is known.
+ * Drives the classic groups of one partition. {@link LiveGroup} makes the decisions, and this class runs them on the state's thread, stores
+ * them and responds. Once the outcome of a write is known, it requests another decision for the group, which settles that write.
  *
- * <p>Threading: safe for use by several threads, but for what says that it is for the state's thread. A join or sync may be
- * answered long after its decision; those who wait are failed with {@code NOT_COORDINATOR} when leadership goes.
+ * <p>Threading: thread-safe, except for the methods that are marked for the state's thread. A join or sync may complete long after its
+ * decision, and fails with {@code NOT_COORDINATOR} if leadership is lost meanwhile.
  */
 final class ClassicCoordinator {
     private static final System.Logger LOG = System.getLogger(ClassicCoordinator.class.getName());
 
-    /** The most groups with members, or with ids that were given out. */
+    /** The maximum number of groups that have members or pending member IDs. */
     private static final int MAX_GROUPS = 100_000;
 
     private final StateOperations<GroupsState> operations;
@@ -67,7 +67,7 @@ final class ClassicCoordinator {
     private final Waiters waiters = new Waiters();
     private final AtomicInteger leadership = new AtomicInteger();
 
-    /** Groups whose tick is under way: a slow log does not make ticks pile up. */
+    /** Groups with a tick in progress, so that ticks do not pile up behind a slow log. */
     private final Set<String> ticking = ConcurrentHashMap.newKeySet();
 
     ClassicCoordinator(
@@ -78,7 +78,7 @@ final class ClassicCoordinator {
         this(operations, settings, clock, timeouts, () -> UUID.randomUUID().toString());
     }
 
-    /** With a source of what tells the ids of members apart. */
+    /** Takes the source of the unique part of member IDs. */
     ClassicCoordinator(
             StateOperations<GroupsState> operations,
             GroupSettings settings,
@@ -97,8 +97,8 @@ final class ClassicCoordinator {
     }
 
     /**
-     * Joins, or joins again. Fails with {@code UNKNOWN_MEMBER}, {@code FENCED_INSTANCE_ID}, {@code INCONSISTENT_GROUP_PROTOCOL},
-     * {@code INVALID_SESSION_TIMEOUT}, {@code GROUP_FULL}, or {@code REBALANCE_IN_PROGRESS} when the same member has asked again.
+     * Joins or rejoins a group. Fails with {@code UNKNOWN_MEMBER}, {@code FENCED_INSTANCE_ID}, {@code INCONSISTENT_GROUP_PROTOCOL}, {@code
+     * INVALID_SESSION_TIMEOUT} or {@code GROUP_FULL}, or with {@code REBALANCE_IN_PROGRESS} if the member has sent a newer join.
      */
     Attempt<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
         Optional<RequestException> refusal = refusal(request);
@@ -119,8 +119,8 @@ final class ClassicCoordinator {
     }
 
     /**
-     * Asks for the assignment. Fails with {@code UNKNOWN_MEMBER}, {@code FENCED_INSTANCE_ID}, {@code ILLEGAL_GENERATION}, {@code
-     * INCONSISTENT_GROUP_PROTOCOL}, {@code REBALANCE_IN_PROGRESS}, {@code RECORD_TOO_LARGE}, or as storing does.
+     * Requests the member's assignment. Fails with {@code UNKNOWN_MEMBER}, {@code FENCED_INSTANCE_ID}, {@code ILLEGAL_GENERATION}, {@code
+     * INCONSISTENT_GROUP_PROTOCOL}, {@code REBALANCE_IN_PROGRESS}, {@code RECORD_TOO_LARGE}, or the error of the write.
      */
     Attempt<SyncGroup.Result> sync(SyncGroup request) {
         return new Attempt<>(request.group(), (state, live) -> {
@@ -138,19 +138,19 @@ final class ClassicCoordinator {
                 request.group(), (state, live) -> CompletableFuture.completedFuture(live.heartbeat(request)));
     }
 
-    /** Takes members out; what comes of each is in the answer. */
+    /** Removes members. The response has a result for each. */
     Attempt<LeaveGroup.Result> leave(LeaveGroup request) {
         return new Attempt<>(request.group(), (state, live) -> CompletableFuture.completedFuture(live.leave(request)));
     }
 
     /**
-     * Removes silent members and ends rebalances whose time is up.
+     * Removes timed-out members and ends rebalances that have reached their timeout.
      *
-     * @return completes when it is done, never with a failure: what failed is logged if it matters, and tried again
+     * @return a future that never fails. Failed work is retried, and logged if it matters
      */
     CompletableFuture<Void> tick() {
         if (!operations.isLeaderReady()) {
-            // Somebody may have slipped in while leadership went.
+            // A request may have slipped in while leadership was being lost.
             waiters.failAll(notCoordinator());
             return CompletableFuture.completedFuture(null);
         }
@@ -161,7 +161,7 @@ final class ClassicCoordinator {
                 .handle((done, failure) -> report(failure));
     }
 
-    /** Leadership came or went: what is not stored is void, and who waits is told. */
+    /** Discards unstored state and fails waiting requests after a leadership change. */
     void onLeadership(boolean leading) {
         int now = leadership.incrementAndGet();
         waiters.failAll(notCoordinator());
@@ -174,7 +174,7 @@ final class ClassicCoordinator {
         }
     }
 
-    /** On the state's thread: the group as it is now, with members that are not stored yet; empty when it is no classic group. */
+    /** The current generation, including members that are not stored yet; empty unless the group is classic. Call on the state's thread. */
     Optional<ClassicGeneration> current(Group group) {
         return live(group)
                 .map(LiveGroup::toGeneration)
@@ -182,7 +182,7 @@ final class ClassicCoordinator {
                 .or(group::classic);
     }
 
-    /** On the state's thread: the groups in their first rebalance, of which nothing is stored yet. */
+    /** The groups in their first rebalance, which have nothing stored yet. Call on the state's thread. */
     Stream<Group> unstored(GroupsState state) {
         groups.belongTo(leadership.get());
         return groups.names().stream()
@@ -191,7 +191,7 @@ final class ClassicCoordinator {
                 .filter(group -> group.isVoid() && current(group).isPresent());
     }
 
-    /** On the state's thread: what the group is doing, if it is a classic one. */
+    /** The state of a classic group. Call on the state's thread. */
     Optional<GroupState> state(Group group) {
         return current(group)
                 .map(now -> live(group)
@@ -203,13 +203,16 @@ final class ClassicCoordinator {
         return groups.rebalancesSoon(group.name()) ? GroupState.PREPARING_REBALANCE : GroupState.STABLE;
     }
 
-    /** On the state's thread: what people are told of the group, if it is a classic one. */
+    /** The description of a classic group. Call on the state's thread. */
     Optional<DescribeGroup.Result> describe(Group group) {
         return current(group)
                 .map(now -> ClassicDescription.of(group.name(), state(group).orElse(GroupState.EMPTY), now));
     }
 
-    /** On the state's thread: refuses a commit by somebody who is no member of this generation, or, outside of a transaction, has no assignment yet. */
+    /**
+     * Rejects a commit from outside the current generation, and a non-transactional one from a member without an assignment. Call on the
+     * state's thread.
+     */
     void checkCommit(Group group, Optional<CommitOffsets.Member> member, boolean inTransaction) {
         LiveGroup live = open(group);
         boolean nobody = live.toGeneration().members().isEmpty() && group.isVoid();
@@ -224,24 +227,27 @@ final class ClassicCoordinator {
         }
     }
 
-    /** On the state's thread: forgets what is not stored, because the group is no classic one any more; who waits joins again. */
+    /**
+     * Drops the unstored state of a group that has left the classic protocol, and tells waiting members to rejoin. Call on the state's
+     * thread.
+     */
     void release(String group) {
         groups.belongTo(leadership.get());
         groups.release(group);
     }
 
-    /** On the state's thread: lets the members join again soon, because the group has just become a classic one. */
+    /** Schedules a rebalance for a group that has just become classic. Call on the state's thread. */
     void rebalanceSoon(String group) {
         groups.belongTo(leadership.get());
         groups.rebalanceSoon(group);
     }
 
-    /** How many requests wait for others; for tests. */
+    /** The number of parked requests, for tests. */
     int waiting() {
         return waiters.count();
     }
 
-    /** How many groups are known of which something is not stored; for tests. */
+    /** The number of groups with unstored state, for tests. */
     int known() {
         return groups.size();
     }
@@ -257,7 +263,7 @@ final class ClassicCoordinator {
             this.step = step;
         }
 
-        /** On the state's thread, in a decision about a group that is classic or does not exist yet. */
+        /** Call on the state's thread, in a decision about a group that is classic or does not exist yet. */
         CoordinatorResult<R> result(GroupsState state) {
             LiveGroup live = open(state.group(name));
             try {
@@ -273,7 +279,7 @@ final class ClassicCoordinator {
             }
         }
 
-        /** Makes a decision of its own; fails when the group has changed to the consumer protocol by then. */
+        /** Runs as a separate decision, which fails if the group has switched to the consumer protocol by then. */
         CompletableFuture<R> decide() {
             return decider.decide(name, state -> {
                 if (!state.group(name).members().isEmpty()) {
@@ -294,7 +300,7 @@ final class ClassicCoordinator {
         }
     }
 
-    /** A new group takes its place with the first join, though it is stored with the first assignment only. */
+    /** A new group counts against the limit from its first join, although it is only stored with its first assignment. */
     private void checkRoom(GroupsState state, String name, RequestContext caller) {
         if (groups.size() > MAX_GROUPS) {
             throw new RequestException(
@@ -305,7 +311,7 @@ final class ClassicCoordinator {
         // The live groups include the new group.
         LongPredicate hasRoom = live -> state.memory().hasRoomForKey(name, stored + live - 1, maxGroups);
         if (state.group(name).isVoid()
-                && !hasRoom.test(groups.size()) // else there is no need to count
+                && !hasRoom.test(groups.size()) // otherwise there is no need to count
                 && !hasRoom.test(groups.count(known -> state.group(known).isVoid()))) {
             throw GroupWriter.full(name, maxGroups);
         }
@@ -318,7 +324,7 @@ final class ClassicCoordinator {
                 .toList();
     }
 
-    /** What was to be stored is, or is not: now those can be told who wait for it. */
+    /** Completes the requests that were waiting for a write, now that it has succeeded or failed. */
     private void settle(String name, Optional<RequestException> failure) {
         var _ = operations
                 .decide(name, state -> {
@@ -339,7 +345,7 @@ final class ClassicCoordinator {
                 .filter(g -> g.classic().filter(c -> !c.members().isEmpty()).isPresent())
                 .map(Group::name));
         return groups.due().stream()
-                .filter(name -> state.group(name).members().isEmpty()) // else the other protocol looks after it
+                .filter(name -> state.group(name).members().isEmpty()) // otherwise the consumer protocol maintains it
                 .toList();
     }
 
@@ -355,7 +361,7 @@ final class ClassicCoordinator {
                         name,
                         state -> state.group(name).members().isEmpty()
                                 ? attempt.result(state)
-                                : CoordinatorResult.unchanged(false)) // the other protocol looks after it
+                                : CoordinatorResult.unchanged(false)) // the consumer protocol maintains it
                 .whenComplete((done, failure) -> ticking.remove(name));
     }
 

@@ -30,21 +30,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Members that speak the classic protocol in a group whose coordinator assigns (KIP-848, migration): a member's epoch is
- * its generation, joining reconciles it, and it is told to join again when there is something to give up or to receive.
- * Functions of the group's state and the request; a refusal is a {@link RequestException}.
+ * Decisions for classic-protocol members of a consumer-protocol group (KIP-848 migration). The member's epoch serves as its generation, a
+ * join reconciles it, and it is told to rejoin whenever it has partitions to revoke or receive. Pure; rejects a request by throwing {@link
+ * RequestException}.
  */
 record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions membership, Migration migration) {
-    /** The most bytes of what a member tells the others; all members together have to fit into memory. */
+    /** The maximum size of a member's protocol metadata in bytes, since that of all members must fit in memory. */
     private static final int MAX_METADATA = 256 << 10;
 
     private static final int MAX_PROTOCOLS = 50;
 
     /**
-     * Joins, or joins again.
+     * Joins or rejoins a group.
      *
-     * @param newId the id of a member that has none yet
-     * @return the answer; empty when the group has become a classic group that rebalances, which has to be asked then
+     * @param newId the ID for a member that has none yet
+     * @return the response; empty if the group has become a rebalancing classic group, which must then handle the request
      */
     Outcome<Optional<JoinGroup.Result>> join(
             Group group, JoinGroup request, RequestContext caller, String newId, long now) {
@@ -73,13 +73,13 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
                 next.changes(), rebalances ? Optional.empty() : Optional.of(joined(id, progress.member())));
     }
 
-    /** Tells the assignment. */
+    /** Returns the member's assignment. */
     SyncGroup.Result sync(Group group, SyncGroup request) {
         Member member = member(group, request.memberId(), request.instanceId(), request.generation());
         ClassicTraits traits = member.classic().orElseThrow();
         checkSame(group, "protocol type", request.protocolType(), Upgrade.CONSUMER);
         checkSame(group, "protocol", request.protocol(), traits.protocol().name());
-        // One that has yet to give up partitions is told so by its assignment, and joins again when it has.
+        // A member that still has partitions to revoke learns that from its assignment, and rejoins afterwards.
         if (member.epoch() < group.header().epoch() && member.revoking().isEmpty()) {
             throw rebalancing(group);
         }
@@ -87,7 +87,7 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
                 Upgrade.CONSUMER, traits.protocol().name(), ClassicPayloads.assignment(member, traits));
     }
 
-    /** The answer, or that it has to join again. */
+    /** Responds to a heartbeat, or tells the member to rejoin. */
     ClassicHeartbeat.Result heartbeat(Group group, ClassicHeartbeat request) {
         Member member = member(group, request.memberId(), request.instanceId(), request.generation());
         if (mustJoin(group, request.memberId(), member)) {
@@ -101,7 +101,7 @@ record ClassicMembers(Topics topics, GroupSettings settings, MembershipDecisions
             return true;
         }
         Set<TopicPartition> missing = PartitionSets.minus(group.target(id), member.assigned());
-        // All at once: each time it joins may cost it a pause.
+        // Waits until all are available, because each rejoin may pause the member.
         return !missing.isEmpty()
                 && missing.stream().noneMatch(p -> group.holderOf(p).isPresent());
     }

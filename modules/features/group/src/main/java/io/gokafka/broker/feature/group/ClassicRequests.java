@@ -22,10 +22,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Requests of the classic protocol: those to a group whose coordinator assigns are answered here, all others by {@link
- * ClassicCoordinator}.
+ * Routes classic-protocol requests. Those for a consumer-protocol group are handled here, and all others by {@link ClassicCoordinator}.
  *
- * <p>Threading: safe for use by several threads; nothing blocks.
+ * <p>Threading: thread-safe and non-blocking.
  */
 final class ClassicRequests {
     private final GroupWriter writer;
@@ -37,9 +36,9 @@ final class ClassicRequests {
     private final Supplier<String> uniqueness;
 
     /**
-     * Made once for a partition.
+     * Creates the instance for one partition.
      *
-     * @param uniqueness what makes the id of a new member differ from all others
+     * @param uniqueness supplies the unique part of a new member's ID
      */
     ClassicRequests(
             GroupWriter writer,
@@ -102,7 +101,7 @@ final class ClassicRequests {
                 true);
     }
 
-    /** One that is told to join again has its rebalance timeout for it. */
+    /** A member that is told to rejoin must do so within its rebalance timeout. */
     private ClassicHeartbeat.Result heartbeat(Group group, ClassicHeartbeat request) {
         try {
             return members.heartbeat(group, request);
@@ -118,12 +117,13 @@ final class ClassicRequests {
     }
 
     /**
-     * Asks the group which protocol it has, in the same decision that then follows it.
+     * Checks the group's protocol and handles the request in the same decision.
      *
-     * @param byCoordinator for a group whose coordinator assigns; no answer when the group has just become a classic one
-     * @param told gets what the coordinator has answered, once it is committed
-     * @param byMembers for a classic group
-     * @param needsConfirmation see {@link CoordinatorResult#unconfirmed}; a heartbeat that succeeds tells the member nothing new, and needs none
+     * @param byCoordinator handles a consumer-protocol group; returns no response if the group has just become classic
+     * @param told receives the coordinator's response once it is committed
+     * @param byMembers handles a classic group
+     * @param needsConfirmation see {@link CoordinatorResult#unconfirmed}; a successful heartbeat tells the member nothing new, and needs
+     *     none
      */
     private <T> CompletableFuture<T> decide(
             String name,

@@ -13,12 +13,12 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Who may store and read a group's offsets. A refusal is a {@link RequestException}.
+ * Checks who may commit and fetch a group's offsets. Rejects a request by throwing {@link RequestException}.
  *
- * @param classic knows who belongs to a classic group
+ * @param classic knows the members of classic groups
  */
 record CommitChecks(ClassicCoordinator classic) {
-    /** A member of the group as it is now, or, while it has none, anybody who does not claim to be one. */
+    /** Accepts a current member or, while the group is empty, any client that does not claim to be a member. */
     void checkCommit(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
         ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
         if (!group.members().isEmpty()) {
@@ -32,8 +32,8 @@ record CommitChecks(ClassicCoordinator classic) {
     }
 
     /**
-     * As {@link #checkCommit}, except that a request without a member may commit though the group has members: older clients do not send it (KIP-447).
-     * An outdated instance is refused by the epoch of its producer.
+     * Like {@link #checkCommit}, but accepts a request without a member even if the group has members, because older Kafka clients send
+     * none (KIP-447). The producer epoch fences zombies instead.
      */
     void checkInTransaction(Group group, Optional<CommitOffsets.Member> by, Collection<TopicPartition> partitions) {
         ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
@@ -47,7 +47,7 @@ record CommitChecks(ClassicCoordinator classic) {
         }
     }
 
-    /** Anybody, but one that claims to be a member has to be one, and up to date. */
+    /** Accepts any client, but one that claims to be a member must be a current one. */
     static void checkFetch(Group group, Optional<CommitOffsets.Member> by) {
         if (by.isEmpty() || group.isVoid() || group.classic().isPresent()) {
             return;
@@ -59,22 +59,22 @@ record CommitChecks(ClassicCoordinator classic) {
         }
     }
 
-    /** Throws {@code GROUP_NOT_EMPTY} when the group has members, of whichever protocol. */
+    /** Throws {@code GROUP_NOT_EMPTY} if the group has members of any protocol. */
     void checkNoMembers(Group group) {
         if (hasMembers(group)) {
             throw notEmpty(group);
         }
     }
 
-    /** Whether the group has members, of whichever protocol, be they stored or not yet. */
+    /** Whether the group has members of any protocol, including those that are not stored yet. */
     boolean hasMembers(Group group) {
         return !group.members().isEmpty()
                 || classic.current(group).filter(g -> !g.members().isEmpty()).isPresent();
     }
 
     /**
-     * The member's epoch may advance while a commit is on its way. So an older epoch is accepted for partitions that the member has held
-     * since that epoch (KIP-1251). A partition that was assigned later may have newer offsets of another member.
+     * The member's epoch may advance while a commit is in flight, so an older epoch is accepted for partitions that the member has held
+     * since then (KIP-1251). A partition that was assigned later may have newer offsets from another member.
      */
     private static void checkEpoch(Group group, CommitOffsets.Member by, Collection<TopicPartition> partitions) {
         Member member = member(group, by);
@@ -107,7 +107,10 @@ record CommitChecks(ClassicCoordinator classic) {
                         + "; use the epoch from the next heartbeat");
     }
 
-    /** Java's client still names the id of a member that has left, or was too slow, but no epoch: as in Apache Kafka it is anybody then. */
+    /**
+     * After leaving or timing out, the Java client still sends its member ID, but no epoch. As in Apache Kafka, it then counts as a
+     * non-member.
+     */
     private static void checkNobody(Group group, Optional<CommitOffsets.Member> by) {
         by.filter(member -> member.epoch() >= 0).ifPresent(member -> {
             throw MembershipDecisions.unknown(group, member.id());

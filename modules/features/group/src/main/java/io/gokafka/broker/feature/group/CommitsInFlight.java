@@ -7,18 +7,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The transactional offset commits that are in flight: their transaction coordinators are being asked, or have answered. The end of a transaction
- * voids the answers about that transaction. Otherwise offsets could be stored after the marker, and would wait for ever.
+ * The transactional offset commits that are being verified with their transaction coordinators, or have just been. The end of a transaction
+ * invalidates its verifications. Otherwise offsets could be stored after the marker and stay pending forever.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class CommitsInFlight {
-    /** One commit, from before its transaction coordinator is asked until the client is answered. */
+    /** One commit, from before its verification until the response to the client. */
     static final class Commit {
         private final long producerId;
         private final String group;
 
-        /** The number of the last transaction of the producer that has ended meanwhile. */
+        /** The number of the producer's latest transaction that has ended since the commit began. */
         private volatile long ended;
 
         private Commit(long producerId, String group) {
@@ -26,7 +26,7 @@ final class CommitsInFlight {
             this.group = group;
         }
 
-        /** Whether a transaction of the producer may have ended since this commit began, so that the coordinator has to be asked again. */
+        /** Whether one of the producer's transactions may have ended since this commit began, in which case it must be verified again. */
         boolean isVoid(long transaction) {
             return transaction <= ended;
         }
@@ -34,14 +34,14 @@ final class CommitsInFlight {
 
     private final Map<Long, Set<Commit>> open = new HashMap<>();
 
-    /** To be called before the coordinator is asked. */
+    /** Call before querying the transaction coordinator. */
     synchronized Commit begin(long producerId, String group) {
         Commit commit = new Commit(producerId, group);
         open.computeIfAbsent(producerId, _ -> new HashSet<>()).add(commit);
         return commit;
     }
 
-    /** To be called once the commit is answered. */
+    /** Call after responding to the commit. */
     synchronized void close(Commit commit) {
         open.computeIfPresent(commit.producerId, (_, all) -> {
             all.remove(commit);
@@ -50,10 +50,10 @@ final class CommitsInFlight {
     }
 
     /**
-     * Voids the answers about a transaction.
+     * Invalidates the verifications of a transaction.
      *
-     * @param transaction its number; 0 for whichever is open
-     * @return the groups of the producer's commits under way: some may have been decided already
+     * @param transaction its number, or 0 for whichever is open
+     * @return the groups of the producer's in-flight commits, some of which may already be decided
      */
     synchronized Set<String> end(long producerId, long transaction) {
         Set<String> groups = new TreeSet<>();
@@ -64,7 +64,7 @@ final class CommitsInFlight {
         return groups;
     }
 
-    /** Voids all: another replica may have led, and ended transactions, in the meantime. */
+    /** Invalidates all verifications, because another leader may have ended transactions in the meantime. */
     synchronized void voidAll() {
         open.values().forEach(all -> all.forEach(commit -> commit.ended = Long.MAX_VALUE));
     }

@@ -16,10 +16,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * A group's offsets as its coordinator tells them to another broker. A coordinator that is behind in the metadata still tells the offsets of a
- * deleted topic, and a new topic may have that name. Pure.
+ * A group's offsets as its coordinator reports them to another broker. A coordinator with stale metadata still reports the offsets of a
+ * deleted topic, whose name may have been reused. Pure.
  *
- * @param topicIds the topic to which each offset belongs. Offsets of early versions have no topic
+ * @param topicIds the topic of each offset; absent for offsets in the oldest stored formats
  */
 record CoordinatedOffsets(GroupOffsets offsets, Map<TopicPartition, UUID> topicIds) {
     static CoordinatedOffsets of(GroupOffsets exported, Group group) {
@@ -29,7 +29,7 @@ record CoordinatedOffsets(GroupOffsets offsets, Map<TopicPartition, UUID> topicI
         return new CoordinatedOffsets(exported, ids);
     }
 
-    /** Leaves out the offsets of topics that an image lacks. For the image of the metadata's leader. */
+    /** Omits the offsets of topics that are not in the image, which must be the metadata leader's. */
     GroupOffsets ofTopicsIn(ClusterImage image) {
         Predicate<TopicPartition> isOfDeletedTopic = partition -> Optional.ofNullable(topicIds.get(partition))
                 .filter(id -> image.topic(id).isEmpty())
@@ -41,7 +41,7 @@ record CoordinatedOffsets(GroupOffsets offsets, Map<TopicPartition, UUID> topicI
         return new GroupOffsets(kept, copied);
     }
 
-    /** Writes the ids of some partitions at the end of an export. */
+    /** Appends the topic IDs of these partitions to an export. */
     void writeTopicIds(ByteWriter out, Set<TopicPartition> partitions) {
         topicIds.forEach((partition, id) -> {
             if (partitions.contains(partition)) {

@@ -16,25 +16,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Keeps a group's dead letters from giving a user a right that the ACLs do not give. Runs on the broker that the user has asked. */
+/**
+ * Prevents a user from gaining access through a group's dead letters that the ACLs do not grant. Runs on the broker that received the
+ * request.
+ */
 record DeadLetterGrant(Authorizer authorizer) {
     private static final String REQUEST = "AlterGroupConfig";
     private static final String WORK = "dead letters";
 
     /**
-     * Adds the {@link DeadLetterOwner} to a change that names a dead-letter topic or switches copies on.
+     * Adds the {@link DeadLetterOwner} to a change that sets a dead-letter topic or enables record copies.
      *
      * @param stored the group's settings before the change
-     * @throws RequestException {@code TOPIC_DENIED} when the user may not write to the dead-letter topic, or read a queue's topic
+     * @throws RequestException {@code TOPIC_DENIED} if the user may not write to the dead-letter topic or read one of the queue's topics
      */
     AlterGroupConfig withOwner(AlterGroupConfig request, Map<String, String> stored, RequestContext client) {
         if (request.changes().stream().anyMatch(change -> DeadLetterOwner.isKey(change.name()))) {
             if (authorizer.hasAll(client)) {
-                return request; // another broker passes the change on
+                return request; // forwarded by another broker
             }
             throw new RequestException(ErrorCode.INVALID_CONFIG, "only brokers can set dead-letter owners");
         }
-        // A redrive trusts the letters of each topic in which the group has a state.
+        // A redrive trusts dead letters from every topic in which the group has state.
         ShareGroupSetting.topics(
                         valueOf(ShareGroupSetting.QUEUE_TOPICS, request).orElse(""))
                 .forEach(name -> require(client, Right.topic(Operation.READ, name)));
@@ -69,8 +72,8 @@ record DeadLetterGrant(Authorizer authorizer) {
     }
 
     /**
-     * An owner has no groups. So a group's grant would be missing later, and a group's denial would be passed over. A denial counts on every
-     * topic, because members can read beyond the queue's listed topics.
+     * An owner has no user groups, so a grant to a group would be missing later, and a denial would be bypassed. A denial on any topic
+     * counts, because members can read topics that the queue does not list.
      */
     private void requireSameWithoutGroups(RequestContext client, Operation operation, List<String> listed) {
         listed.forEach(name -> authorizer.refuseIfOnlyByGroup(client, Right.topic(operation, name), REQUEST, WORK));

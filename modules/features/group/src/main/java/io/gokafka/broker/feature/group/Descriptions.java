@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What people are told of groups; for the state's thread. */
+/** Builds group descriptions. Confined to the state's thread. */
 record Descriptions(ClassicCoordinator classic) {
     ListGroups.Result list(GroupsState state) {
         return new ListGroups.Result(Stream.concat(state.groups().stream(), classic.unstored(state))
@@ -77,7 +77,7 @@ record Descriptions(ClassicCoordinator classic) {
         return group.members().isEmpty() ? classic.current(group) : Optional.empty();
     }
 
-    /** It has offsets and never had a member. */
+    /** Whether the group has offsets but has never had a member. */
     private static boolean isSimple(Group group) {
         return group.members().isEmpty() && group.header().equals(GroupHeader.NONE);
     }
@@ -101,7 +101,7 @@ record Descriptions(ClassicCoordinator classic) {
                 more);
     }
 
-    /** Says of consumers also what they want and have, as far as it can be read. */
+    /** Adds the consumers' subscriptions and assignments, where they can be parsed. */
     private static DescribeGroup.Result readable(DescribeGroup.Result group) {
         if (!group.protocolType().equals(Upgrade.CONSUMER)) {
             return group;

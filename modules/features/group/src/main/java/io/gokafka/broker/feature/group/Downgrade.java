@@ -17,11 +17,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Makes a group a classic one when the last member has gone that speaks the consumer protocol, and others remain (KIP-848,
- * online downgrade). They keep what they have until they have joined again. Pure.
+ * Converts a group to a classic one when its last consumer-protocol member has left and others remain (KIP-848 online downgrade). The
+ * remaining members keep their partitions until they rejoin. Pure.
  */
 record Downgrade(GroupSettings settings) {
-    /** Some changes of a group, and those that make it a classic one if it has become one by them. */
+    /** The given changes, followed by the downgrade if they call for one. */
     List<GroupRecord> after(Group group, List<GroupRecord> changes) {
         if (changes.isEmpty() || !settings.migration().allowsDowngrade() || !hasClassicMembers(group)) {
             return changes;
@@ -33,7 +33,7 @@ record Downgrade(GroupSettings settings) {
         }
         List<GroupRecord> all = new ArrayList<>(changes);
         all.addAll(records(next, group.header().epoch()));
-        // One that is too large for one step stays what it is: it works like this as well.
+        // A group that is too large to convert in one batch stays as it is, which also works.
         return ChangeSize.of(all) <= ChangeSize.MAX ? all : changes;
     }
 
@@ -66,7 +66,7 @@ record Downgrade(GroupSettings settings) {
         return records;
     }
 
-    /** Its number is the epoch that the members know, so they are asked to rejoin instead of being treated as unknown. */
+    /** The generation ID is the epoch that the members know, so they are asked to rejoin instead of being treated as unknown. */
     private static ClassicGeneration generation(Group group, int number) {
         SortedMap<String, ClassicMember> members = new TreeMap<>();
         group.members().forEach((id, member) -> members.put(id, convert(member)));
@@ -79,7 +79,7 @@ record Downgrade(GroupSettings settings) {
                 members);
     }
 
-    /** One that all know, as far as there is one: that was a condition for joining. */
+    /** A protocol that all members support, if there is one. Sharing one was a condition for joining. */
     private static String commonProtocol(SortedMap<String, ClassicMember> members) {
         List<JoinGroup.Protocol> candidates = members.values().iterator().next().protocols();
         return candidates.stream()

@@ -10,7 +10,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The requests about groups, as lines of the audit log. Pure. */
+/** Formats group requests as audit log lines. Pure. */
 final class GroupAudit {
     private GroupAudit() {}
 

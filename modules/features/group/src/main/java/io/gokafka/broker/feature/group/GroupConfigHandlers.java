@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Describes and changes the settings that single groups override. The cluster's metadata stores them. */
+/** Describes and alters per-group settings, which are stored in the cluster metadata. */
 final class GroupConfigHandlers {
     private final MetadataAccess metadata;
     private final MetadataLeader leader;
@@ -118,7 +118,7 @@ final class GroupConfigHandlers {
         return new AlterGroupConfig.Result();
     }
 
-    /** Times may have a unit, as they may for topics. They are stored as plain milliseconds, which every version reads. */
+    /** As for topics, durations may have a unit. They are stored as plain milliseconds. */
     private static AlterGroupConfig inMillis(AlterGroupConfig request) {
         List<Change> changes = request.changes().stream()
                 .map(change -> new Change(
@@ -134,7 +134,7 @@ final class GroupConfigHandlers {
                     ? Long.toString(Quantities.duration(value).toMillis())
                     : value;
         } catch (IllegalArgumentException | ArithmeticException _) {
-            return value; // the setting's own check says what is allowed
+            return value; // the setting's own check reports what is allowed
         }
     }
 

@@ -34,12 +34,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Exports and imports the settings of single groups. A setting that an operator has made here stays. */
+/** Exports and imports per-group settings. An import keeps the settings that an operator has made on this cluster. */
 record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, ConsumerTimes times, ShareSettings share)
         implements PortableState<GroupConfigs> {
     private static final String MODE = ShareGroupSetting.ORDERING_MODE.key();
 
-    /** A setting of dead letters changes only together with its owner. */
+    /** A dead-letter setting only changes together with its owner. */
     private record Value(String text, Optional<String> owner) {}
 
     @Override
@@ -90,7 +90,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
             if (e.code() != ErrorCode.GROUP_NOT_EMPTY) {
                 throw e;
             }
-            // Workers here keep the ordering mode from changing. The other settings still follow.
+            // Local workers prevent a change of the ordering mode, but the other settings are still imported.
             there.remove(MODE);
             here.remove(MODE);
             findings.add(notCopied(MODE, group, e.failure().message()));
@@ -122,7 +122,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
         return findings;
     }
 
-    /** Removes the settings that this cluster cannot take. An operator's setting of the same name then counts as equal. */
+    /** Removes the settings that this cluster cannot accept. An operator's setting with the same name then counts as equal. */
     private void leaveOut(
             String group,
             Map<String, Value> there,
@@ -144,7 +144,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
             });
         }
         Map<String, String> why = refusals(texts(there), rules);
-        // Else a user of the source could have the brokers here write into any topic.
+        // Otherwise a user of the source cluster could make these brokers write to any topic.
         String letters = texts(there).getOrDefault(DeadLetter.TOPIC_SETTING, "").strip();
         if (hasSecurity() && !letters.isEmpty() && !terms.ownsTopic().test(letters)) {
             why.put(DeadLetter.TOPIC_SETTING, "the link does not mirror topic " + letters);
@@ -165,7 +165,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
                 of(name, group) + " (" + reason + ")");
     }
 
-    /** By name, why a value is refused. Some values are allowed only beside others, so the whole is tried first. */
+    /** The reason for each rejected setting, by name. Some values are only valid in combination, so the whole set is tried first. */
     private static Map<String, String> refusals(Map<String, String> settings, GroupConfigRules rules) {
         Map<String, String> why = new TreeMap<>();
         if (refusal(() -> rules.check(settings)).isPresent()) {
@@ -221,7 +221,7 @@ record GroupConfigState(ClusterCaller cluster, OrderingChanges ordering, Consume
                 name, value.isPresent() ? AlterTopicConfig.Operation.SET : AlterTopicConfig.Operation.DELETE, value);
     }
 
-    /** Without security an owner would have no rights here, and the letters would wait for ever. */
+    /** Without security, an owner would have no permissions here, and the dead letters would wait forever. */
     private Map<String, Value> values(Map<String, String> settings) {
         Map<String, Value> values = new TreeMap<>();
         settings.forEach((name, text) -> {

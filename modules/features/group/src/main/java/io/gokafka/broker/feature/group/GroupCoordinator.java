@@ -49,16 +49,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Coordinates the groups of one partition of {@code __consumer_offsets}: the driver around the decisions of this
- * package. It exists on every replica of the partition, and works on the leader.
+ * Coordinates the groups in one partition of {@code __consumer_offsets} by driving the decisions of this package. Every replica has one,
+ * but only the leader's is active.
  *
- * <p>Threading: safe for use by several threads; nothing blocks. Decisions of one group follow one another, those of
- * different groups do not wait for each other.
+ * <p>Threading: thread-safe and non-blocking. Decisions for one group are serialized, and different groups do not wait for each other.
  *
- * <p>Errors: every future fails with {@link RequestException} and what its method names. All of them may fail with
- * {@code NOT_COORDINATOR} (another broker leads; nothing was done), those that change something with {@code
- * INDETERMINATE} as well (leadership was lost in between; every request here may be made again), and with {@code
- * INVALID_GROUP} or {@code INVALID_REQUEST} when the request says something that is not allowed.
+ * <p>Errors: futures fail with {@link RequestException}. Besides the codes that its method lists, any future may fail with {@code
+ * NOT_COORDINATOR} (another broker leads, and nothing was done), {@code INVALID_GROUP} or {@code INVALID_REQUEST}. A write may also fail
+ * with {@code INDETERMINATE} if leadership was lost midway. Every request is safe to retry.
  */
 public final class GroupCoordinator implements Coordinator.Transactional {
     private static final CoordinatorErrors ERRORS =
@@ -102,7 +100,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
                 () -> UUID.randomUUID().toString());
     }
 
-    /** With a source of what tells the ids of members apart. */
+    /** Takes the source of the unique part of member IDs. */
     GroupCoordinator(
             StateOperations<GroupsState> operations,
             TopicView view,
@@ -154,12 +152,12 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /**
-     * Joins a group, stays in it, leaves it. Fails with {@code UNKNOWN_MEMBER} or {@code FENCED_MEMBER_EPOCH} when the
-     * member has to join again, having stopped reading all its partitions.
+     * Joins, stays in or leaves a group. Fails with {@code UNKNOWN_MEMBER} or {@code FENCED_MEMBER_EPOCH} if the member must stop reading
+     * all its partitions and rejoin.
      *
-     * <p>What it asks of a member, beyond {@link GroupHeartbeat}: {@code owned} names a partition from the moment the
-     * member has read the answer that assigns it until it has stopped reading it; one that has followed an assignment
-     * says so, with {@code owned}, at once; one request is under way at a time.
+     * <p>In addition to the rules of {@link GroupHeartbeat}, a member must list a partition in {@code owned} from when it reads the
+     * response that assigns it until it stops reading the partition. It must report {@code owned} as soon as it has applied an assignment,
+     * and have only one request in flight.
      */
     public CompletableFuture<GroupHeartbeat.Result> heartbeat(GroupHeartbeat request, RequestContext caller) {
         return ERRORS.translate(() -> {
@@ -184,7 +182,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         });
     }
 
-    /** Most heartbeats are answered so. A member that a replaced leader keeps quiet for a moment is still fenced when it commits. */
+    /** True for most heartbeats. A member that a deposed leader briefly reassures is still fenced when it commits. */
     private static boolean tellsNothingNew(GroupHeartbeat request, GroupHeartbeat.Result result) {
         return request.memberEpoch() > GroupHeartbeat.JOIN
                 && result.memberEpoch() == request.memberEpoch()
@@ -192,9 +190,9 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /**
-     * Joins a share group, stays in it, or leaves it. {@link ShareGroupHeartbeat} lists the errors.
+     * Joins, stays in or leaves a share group. {@link ShareGroupHeartbeat} lists the errors.
      *
-     * @param beforeCreation runs when the group does not exist yet, and refuses by throwing
+     * @param beforeCreation runs if the group does not exist yet, and rejects the request by throwing
      */
     public CompletableFuture<ShareGroupHeartbeat.Result> heartbeat(
             ShareGroupHeartbeat request, RequestContext caller, Runnable beforeCreation) {
@@ -230,7 +228,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return ERRORS.translate(() -> shares.create(group, caller, beforeCreation));
     }
 
-    /** Joins a classic group; {@link ClassicCoordinator#join} says how it fails. */
+    /** Joins a classic group. See {@link ClassicCoordinator#join} for the errors. */
     public CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
         return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
@@ -239,7 +237,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         });
     }
 
-    /** Asks for the assignment of a member of a classic group; {@link ClassicCoordinator#sync} says how it fails. */
+    /** Requests a classic member's assignment. See {@link ClassicCoordinator#sync} for the errors. */
     public CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
         return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
@@ -247,7 +245,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         });
     }
 
-    /** A sign of life in a classic group; {@link ClassicCoordinator#heartbeat} says how it fails. */
+    /** Handles a classic member's heartbeat. See {@link ClassicCoordinator#heartbeat} for the errors. */
     public CompletableFuture<ClassicHeartbeat.Result> classicHeartbeat(ClassicHeartbeat request) {
         return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
@@ -255,7 +253,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         });
     }
 
-    /** Takes members out of a group; what comes of each is in the answer. The reasons are logged. */
+    /** Removes members from a group and logs their reasons. The response has a result for each. */
     public CompletableFuture<LeaveGroup.Result> leave(LeaveGroup request, RequestContext caller) {
         return ERRORS.translate(() -> {
             Limits.checkGroup(request.group());
@@ -267,12 +265,12 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /**
-     * Stores offsets. Fails with {@code UNKNOWN_MEMBER} or {@code FENCED_MEMBER_EPOCH} when the member is none or is
-     * out of date, {@code GROUP_NOT_EMPTY} when no member is named and the group has some, {@code UNKNOWN_TOPIC} or
-     * {@code UNKNOWN_PARTITION} when that is so for all offsets; if it is so for some, the answer says for which.
+     * Commits offsets. Fails with {@code UNKNOWN_MEMBER} or {@code FENCED_MEMBER_EPOCH} if the member is unknown or stale, and with {@code
+     * GROUP_NOT_EMPTY} if the request names no member but the group has some. Fails with {@code UNKNOWN_TOPIC} or {@code UNKNOWN_PARTITION}
+     * if that applies to all offsets; otherwise the response lists the failed ones.
      *
-     * <p>Those of a {@linkplain CommitOffsets#transaction transaction} wait for its end. It may fail as {@link TransactionCheck} says, but not because the
-     * group has members.
+     * <p>The offsets of a {@linkplain CommitOffsets#transaction transaction} stay pending until it ends. Such a commit can also fail as
+     * described in {@link TransactionCheck}, but not because the group has members.
      */
     public CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request, RequestContext caller) {
         return ERRORS.translate(() -> {
@@ -284,22 +282,23 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         });
     }
 
-    /** A commit of this process. */
+    /** Commits offsets on behalf of this process. */
     CompletableFuture<CommitOffsets.Result> commit(CommitOffsets request) {
         return commit(request, RequestContext.LOCAL);
     }
 
     /**
-     * Makes the offsets valid that wait for the end of a transaction, or drops them. A repetition changes nothing.
+     * Applies or drops a transaction's pending offsets. Idempotent.
      *
-     * @return completes when {@link #fetch} tells of it. Fails with {@code NOT_LEADER} or {@code INDETERMINATE}: it is to be tried again then
+     * @return a future that completes once {@link #fetch} reflects the outcome. Retry if it fails with {@code NOT_LEADER} or {@code
+     *     INDETERMINATE}
      */
     @Override
     public CompletableFuture<Void> endTransaction(TransactionMarker marker) {
         return transactional.end(marker);
     }
 
-    /** The offsets that wait for the end of transactions on this replica. Not confirmed: some may have ended, and some may be missing. */
+    /** This replica's pending transactional offsets. The read is unconfirmed, so some may have ended and others may be missing. */
     public CompletableFuture<List<WaitingOffsets>> waitingOffsets() {
         return operations.readUnconfirmed(WaitingOffsets::in);
     }
@@ -321,14 +320,14 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         return query(name, group -> CoordinatedOffsets.of(offsets.export(group), group));
     }
 
-    /** The offsets of all groups that have some, at one moment. */
+    /** A consistent snapshot of the offsets of all groups that have any. */
     CompletableFuture<Map<String, GroupOffsets>> exportAllOffsets() {
         return ERRORS.translate(() -> operations.readConfirmed(state -> state.groups().stream()
                 .filter(group -> !group.offsets().isEmpty())
                 .collect(Collectors.toMap(Group::name, offsets::export))));
     }
 
-    /** {@code admit} runs where the group's changes are ordered, and refuses by throwing. */
+    /** {@code admit} runs in order with the group's changes, and rejects the import by throwing. */
     CompletableFuture<Boolean> importOffsets(
             String name, OffsetImport wanted, OffsetImport.Source source, Runnable admit) {
         return ERRORS.translate(() -> {
@@ -340,12 +339,12 @@ public final class GroupCoordinator implements Coordinator.Transactional {
         });
     }
 
-    /** Stores what a function would change in each group. Does not wait; the caller repeats the call. */
+    /** Applies a function to each group and stores the changes. Does not wait, so the caller must call it repeatedly. */
     void repair(Function<Group, List<GroupRecord>> changes) {
         maintenance.repair(changes);
     }
 
-    /** Forgets offsets. Fails with {@code UNKNOWN_GROUP}, or {@code GROUP_NOT_EMPTY} when it is not known what is read. */
+    /** Deletes offsets. Fails with {@code UNKNOWN_GROUP}, or with {@code GROUP_NOT_EMPTY} if the members' subscriptions are unknown. */
     public CompletableFuture<DeleteOffsets.Result> deleteOffsets(DeleteOffsets request) {
         return ERRORS.translate(() -> {
             Limits.check(request);
@@ -372,15 +371,14 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /**
-     * Removes a group and its offsets. Fails with {@code UNKNOWN_GROUP}, or {@code GROUP_NOT_EMPTY} when it has
-     * members. A very large group goes in several steps; when it fails in between, a part of the offsets is left, and
-     * the request may be made again.
+     * Deletes a group and its offsets. Fails with {@code UNKNOWN_GROUP}, or with {@code GROUP_NOT_EMPTY} if it has members. A very large
+     * group is deleted in several steps, so a failure may leave some offsets behind, and the request can be retried.
      */
     public CompletableFuture<DeleteGroup.Result> delete(DeleteGroup request) {
         return delete(request, _ -> CompletableFuture.completedFuture(null));
     }
 
-    /** The same, with what deletes the stored state of a share group. */
+    /** Deletes a group of any type, given a function that deletes a share group's stored state. */
     CompletableFuture<DeleteGroup.Result> delete(
             DeleteGroup request, Function<String, CompletableFuture<Void>> deleteShareState) {
         return ERRORS.translate(() -> {
@@ -395,22 +393,17 @@ public final class GroupCoordinator implements Coordinator.Transactional {
     }
 
     /**
-     * Removes members that were not heard of for the session timeout or that take longer than their rebalance timeout
-     * to give up partitions, follows changes of the topics, and removes offsets that are kept no longer. Does nothing
-     * when this replica does not lead, or while the last tick is still at work.
+     * Removes members that exceed their session timeout, or their rebalance timeout while revoking partitions. Also reacts to topic changes
+     * and expires offsets. Does nothing on a follower, or while the previous tick is still running.
      *
-     * @return completes, never with a failure, when it is done: what failed is logged if it matters, and tried again
-     *     with the next tick
+     * @return a future that never fails. Failed work is retried on the next tick, and logged if it matters
      */
     @Override
     public CompletableFuture<Void> tick() {
         return CompletableFuture.allOf(maintenance.run(), classic.tick(), shares.tick());
     }
 
-    /**
-     * Leadership of the partition came or went: what was known of sessions is void. A new leader gives each member a
-     * fresh one.
-     */
+    /** Discards all sessions after a leadership change. A new leader gives each member a fresh one. */
     @Override
     public void onLeadership(boolean leading) {
         sessions.clear();
@@ -426,7 +419,7 @@ public final class GroupCoordinator implements Coordinator.Transactional {
                         done -> done ? CompletableFuture.completedFuture(new DeleteGroup.Result()) : deleteAll(name));
     }
 
-    /** What one reader was told, no later one misses: a leader that is one no more must not answer. */
+    /** Reads are linearizable, so a deposed leader must not respond. */
     private <T> CompletableFuture<T> query(String name, Function<Group, T> query) {
         return ERRORS.translate(() -> {
             Limits.checkSimpleGroup(name);

@@ -43,10 +43,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Consumer groups with their committed offsets, and the membership of share groups.
- * Offsets can be committed in transactions when the broker has the transaction feature too.
+ * Consumer groups, their committed offsets, and share group membership. Offsets can be committed in transactions if the broker also has the
+ * transaction feature.
  *
- * @param clocks gives the time of the coordinators
+ * @param clocks provides the coordinators' clock
  */
 public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements BrokerFeature {
     private static final Duration HANGING_OFFSETS_INTERVAL = Duration.ofSeconds(5);
@@ -56,12 +56,12 @@ public record GroupFeature(Function<Kernel, CoordinatorClock> clocks) implements
             "Give each application a fixed group.id. Delete unused groups with 'gokafka groups delete --prefix TEXT',"
                     + " or lower offsets-retention.");
 
-    /** With the broker's clock. */
+    /** Uses the broker's clock. */
     public GroupFeature() {
         this(CoordinatorClock::of);
     }
 
-    /** With a clock that does not depend on the broker. */
+    /** Uses a clock that is independent of the broker. */
     public GroupFeature(CoordinatorClock clock) {
         this(_ -> clock);
     }

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The handlers of groups: they find the group's coordinator and pass on. */
+/** Forwards each group request to the group's coordinator. */
 final class GroupHandlers {
     private final MetadataAccess metadata;
     private final CoordinatorRuntime<GroupCoordinator> coordinators;

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The rights that the requests of groups need: first on the group, then on the topics in the request and in the answer. */
+/** The permissions that group requests need: first on the group, then on the topics in the request and the response. */
 final class GroupRules {
     private GroupRules() {}
 
@@ -76,7 +76,10 @@ final class GroupRules {
         return who.needs(Right.group(Operation.DESCRIBE, group));
     }
 
-    /** The coordinator follows a change of ACLs within seconds. Until then, an assignment may have topics that the member must not see. */
+    /**
+     * The coordinator takes a few seconds to react to an ACL change. Until then, an assignment may include topics that the member must not
+     * see.
+     */
     private static CompletableFuture<GroupHeartbeat.Result> heartbeat(GroupHeartbeat request, Caller who) {
         request.topics()
                 .ifPresent(topics -> topics.forEach(topic -> who.needs(Right.topic(Operation.DESCRIBE, topic))));
@@ -121,7 +124,7 @@ final class GroupRules {
         return who.ask(request);
     }
 
-    /** A reset that moves offsets forward may look like progress, so progress without a member is written down, too. */
+    /** A reset that moves offsets forward can look like progress, so progress without a member is audited too. */
     private static void audit(CommitOffsets request, Caller who, Resets resets) {
         Right right = Right.group(Operation.READ, request.group());
         if (request.member().filter(member -> member.epoch() >= 0).isPresent()
@@ -142,7 +145,7 @@ final class GroupRules {
                 .thenApply(result -> new DeleteOffsets.Result(both(refused, result.failures())));
     }
 
-    /** A named partition is refused, not left out: a consumer would take that for "no offset", and begin anew. */
+    /** A requested partition is rejected instead of omitted, because a consumer would read that as "no offset" and reset its position. */
     private static CompletableFuture<FetchOffsets.Result> offsets(FetchOffsets request, Caller who) {
         if (request.partitions().isPresent()) {
             request.partitions().get().forEach(each -> who.needs(Right.topic(Operation.DESCRIBE, each.topic())));
@@ -155,7 +158,7 @@ final class GroupRules {
         });
     }
 
-    /** What classic members have sent each other is opaque and stays, as in Kafka. */
+    /** As in Kafka, the payloads that classic members exchange are opaque and are not filtered. */
     private static CompletableFuture<DescribeGroup.Result> describe(DescribeGroup request, Caller who) {
         return who.ask(request)
                 .thenApply(group -> new DescribeGroup.Result(

@@ -16,14 +16,14 @@ import io.gokafka.broker.state.FeatureLevel;
 import java.util.function.Supplier;
 
 /**
- * What group coordinators need of their broker.
+ * What group coordinators need from their broker.
  *
- * @param settings how groups are coordinated
- * @param overrides the settings of single groups
+ * @param settings the broker's group settings
+ * @param overrides the per-group settings
  * @param topics the cluster's topics
  * @param clock the time
  * @param level the cluster's feature level
- * @param transactions asks the coordinators of transactions
+ * @param transactions queries transaction coordinators
  * @param timeouts logs and counts the members that time out
  * @param rights decides which topics a member's pattern matches
  */

@@ -21,17 +21,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Turns the decisions about a group into records, and refuses those beyond the partition's limits. Tells the {@link ClassicCoordinator} when a group
- * changes its protocol.
+ * Turns decisions about a group into records, and rejects those that exceed the partition's limits. Notifies the {@link ClassicCoordinator}
+ * when a group changes its protocol.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  *
- * @param maxGroups the most groups of the partition
- * @param client who asks for the decisions. Without a client, as for a link or a restore, a new group counts as imported
+ * @param maxGroups the maximum number of groups in the partition
+ * @param client the caller. Without one, as for a link or a restore, a new group counts as imported
  */
 record GroupWriter(
         Decider<GroupsState> decider, ClassicCoordinator classic, int maxGroups, Optional<RequestContext> client) {
-    /** Names of any length are taken, but an image of the groups has to fit into memory. */
+    /** Names may be long, but a snapshot of the groups must fit in memory. */
     private static final long MAX_EXCESS = 64 << 20;
 
     /** The writer for a request that may create a group. */
@@ -43,21 +43,21 @@ record GroupWriter(
         return decider.operations();
     }
 
-    /** Decides about a group. The answer comes when the changes are committed, or the leader is confirmed. */
+    /** Makes a decision for a group. Completes once the changes are committed or, if there are none, once leadership is confirmed. */
     <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> rule) {
         return decide(name, rule, _ -> false);
     }
 
     /**
-     * The same as {@link #decide(String, Function)}, without the cost of a confirmation for some answers that change nothing.
+     * Like {@link #decide(String, Function)}, but skips the confirmation for some responses that change nothing.
      *
-     * @param isHarmless whether an answer does no harm when a replaced leader gives it
+     * @param isHarmless whether a response is harmless when it comes from a deposed leader
      */
     <T> CompletableFuture<T> decide(String name, Function<Group, Outcome<T>> rule, Predicate<T> isHarmless) {
         return decideOnState(name, state -> rule.apply(state.group(name)), isHarmless);
     }
 
-    /** The same, for a rule that needs more than the group. */
+    /** Makes a decision with a rule that needs the partition's entire state. */
     <T> CompletableFuture<T> decideOnState(
             String name, Function<GroupsState, Outcome<T>> rule, Predicate<T> isHarmless) {
         return decider.decide(name, state -> {
@@ -67,7 +67,7 @@ record GroupWriter(
         });
     }
 
-    /** On the state's thread, in a decision about the group: checks the limits, and encodes the changes. */
+    /** Checks the limits and encodes the changes. Call on the state's thread, in a decision about the group. */
     <T> CoordinatorResult<T> result(GroupsState state, String name, Outcome<T> outcome) {
         checkRoom(state, state.group(name), outcome.changes());
         long growth = checkMemory(state, state.group(name), outcome.changes());
@@ -132,7 +132,7 @@ record GroupWriter(
         return client.isEmpty() ? count < maxGroups : state.memory().hasRoomForKey(name, count, maxGroups);
     }
 
-    /** Returns the bytes that the changes add. The removal of a member is never refused, although the others' assignments grow. */
+    /** Returns the bytes that the changes add. Removing a member is never rejected, even though the others' assignments grow. */
     private long checkMemory(GroupsState state, Group group, List<GroupRecord> changes) {
         if (changes.isEmpty() || (!group.isVoid() && changes.stream().noneMatch(GroupWriter::adds))) {
             return 0;

@@ -19,21 +19,21 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Ends offsets that wait for a marker which will never come. Earlier versions could acknowledge a marker without applying it, and a
- * coordinator can lose its state. Consumers that ask for stable offsets would wait for ever.
+ * Resolves pending offsets whose marker will never arrive, which would block consumers that ask for stable offsets forever. This happens
+ * when a transaction coordinator loses its state, and in data from early releases, which could acknowledge a marker without applying it.
  *
- * <p>The offsets take effect only if their coordinator says that their transaction was committed.
+ * <p>The offsets take effect only if the coordinator confirms that their transaction was committed.
  *
- * <p>Threading: for one thread; blocks.
+ * <p>Threading: single-threaded; blocks.
  */
 public final class HangingOffsets {
 
     private static final System.Logger LOG = System.getLogger(HangingOffsets.class.getName());
 
-    /** The first question comes soon, because a coordinator forgets an outcome when the producer goes on. */
+    /** The first query comes early, because a coordinator forgets the outcome once the producer moves on. */
     private static final Duration FIRST_QUESTION = Duration.ofSeconds(5);
 
-    /** A question makes all brokers list their producers. */
+    /** Each query makes all brokers list their producers. */
     private static final Duration NEXT_QUESTION = Duration.ofSeconds(30);
 
     private record Found(GroupCoordinator coordinator, WaitingOffsets waiting) {
@@ -46,13 +46,13 @@ public final class HangingOffsets {
     private final TransactionOutcomes coordinators;
     private final LongSupplier nanos;
 
-    /** When to ask about each transaction, on the steady clock. */
+    /** When to query each transaction, on the monotonic clock. */
     private final Map<Transaction, Long> due = new HashMap<>();
 
     /**
-     * Looks at the partitions of {@code __consumer_offsets} that this broker leads.
+     * Checks the partitions of {@code __consumer_offsets} that this broker leads.
      *
-     * @param nanos a steady clock
+     * @param nanos a monotonic clock
      */
     public HangingOffsets(
             CoordinatorRuntime<GroupCoordinator> groups, TransactionOutcomes coordinators, LongSupplier nanos) {
@@ -61,7 +61,7 @@ public final class HangingOffsets {
         this.nanos = nanos;
     }
 
-    /** Looks once. Asks nobody unless offsets have waited since an earlier look. */
+    /** Runs one check. Sends no requests unless offsets have been pending since an earlier check. */
     public void look() throws InterruptedException {
         List<Found> late = late(find());
         if (late.isEmpty()) {
@@ -93,7 +93,7 @@ public final class HangingOffsets {
         try {
             return coordinator.waitingOffsets().get();
         } catch (ExecutionException e) {
-            return List.of(); // the replica is closed or overloaded; nothing is done with it in this look
+            return List.of(); // the replica is closed or overloaded, so this check skips it
         }
     }
 
@@ -106,12 +106,12 @@ public final class HangingOffsets {
                 .toList();
     }
 
-    /** The marker has the transaction's number, so it cannot end a later transaction, and changes nothing after the real marker. */
+    /** The marker carries the transaction's number, so it cannot end a later transaction, and has no effect after the real marker. */
     private static void end(Found found, Fate fate) throws InterruptedException {
         Transaction transaction = found.transaction();
         if (waitingIn(found.coordinator).stream()
                 .noneMatch(now -> now.transaction().equals(transaction))) {
-            return; // the real marker came while the coordinators were asked
+            return; // the real marker arrived during the query
         }
         TransactionMarker marker = new TransactionMarker(
                 transaction.producerId(), transaction.producerEpoch(), fate == Fate.COMMITTED, 0, transaction.number());

@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Shows the batches of {@code __consumer_offsets} as Apache Kafka writes them, for lag monitors. Commits and the generations of classic
- * groups keep their offsets. Other records are left out, as after a compaction. Pure.
+ * Presents the batches of {@code __consumer_offsets} in Apache Kafka's format, for lag monitors. Commits and classic group generations keep
+ * their log offsets. Other records are omitted, as if compacted away. Pure.
  *
  * @see <a href="https://github.com/apache/kafka/tree/trunk/group-coordinator/src/main/resources/common/message">Kafka's record schemas</a>
  */
@@ -26,7 +26,10 @@ final class KafkaOffsetsFormat {
     private static final int OFFSET_COMMIT_KEY = 1;
     private static final int GROUP_METADATA_KEY = 2;
 
-    /** Kafka itself writes only tombstones with this key. One ends a batch without a commit, because kafka-python fails at empty batches. */
+    /**
+     * Kafka itself only writes tombstones with this key. One is added to a batch without commits, because kafka-python fails on empty
+     * batches.
+     */
     private static final int OBSOLETE_KEY = 4;
 
     /** The last version of both values without tagged fields, which all monitors read. */
@@ -102,7 +105,7 @@ final class KafkaOffsetsFormat {
         return value.toBytes();
     }
 
-    /** Kafka's types of fixed width, big-endian. */
+    /** Kafka's fixed-width, big-endian types. */
     private static final class Fields {
         private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 

@@ -13,18 +13,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells operators of offsets that wait long for the end of a transaction. Until it ends, consumers of the group that ask for stable offsets get none,
- * and do not begin to read.
+ * Warns about offsets that have been pending in a transaction for a long time. Until it ends, the group's consumers that ask for stable
+ * offsets get none and cannot start reading.
  *
- * <p>Belongs to the state's thread.
+ * <p>Threading: confined to the state's thread.
  */
 final class LateTransactions {
     private static final System.Logger LOG = System.getLogger(LateTransactions.class.getName());
 
-    /** The timeout that clients give a transaction by default. */
+    /** The clients' default transaction timeout. */
     static final Duration LATE = Duration.ofMinutes(1);
 
-    /** The most groups that are named at once. */
+    /** The maximum number of groups named in one report. */
     private static final int NAMED = 10;
 
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -37,7 +37,7 @@ final class LateTransactions {
         this.due = clock.deadline(Duration.ZERO);
     }
 
-    /** Logs what is late, once a minute however often it is called. */
+    /** Logs the late transactions, at most once a minute. */
     void report(GroupsState state) {
         if (!clock.isPast(due)) {
             return;

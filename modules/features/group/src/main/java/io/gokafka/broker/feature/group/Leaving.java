@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes members out of a group whose coordinator assigns: they leave, or an operator removes them (KIP-345). */
+/** Removes members from a consumer-protocol group, at their own request or an operator's (KIP-345). */
 record Leaving(MembershipDecisions membership, Migration migration) {
     Outcome<Optional<LeaveGroup.Result>> leave(Group group, LeaveGroup request, long now) {
         Set<String> gone = new LinkedHashSet<>();

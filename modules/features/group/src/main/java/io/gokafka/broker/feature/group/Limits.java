@@ -15,29 +15,27 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a request may say, whatever the state: each check throws a {@link RequestException} that says what is allowed.
- */
+/** Stateless request validation. Each check throws a {@link RequestException} that says what is allowed. */
 final class Limits {
-    /** The longest name of a group and of a member, in bytes of UTF-8: the longest that Kafka's protocol can carry. */
+    /** The maximum length of a group or member ID in UTF-8 bytes, which is the limit of Kafka's protocol. */
     static final int MAX_NAME = Short.MAX_VALUE;
 
-    /** The most offsets of one commit. */
+    /** The maximum number of offsets in one commit. */
     static final int MAX_OFFSETS = 10_000;
 
-    /** The most bytes that a {@code char} takes in UTF-8. */
+    /** The maximum UTF-8 length of a {@code char}, in bytes. */
     private static final int MAX_CHARACTER = 3;
 
     private Limits() {}
 
-    /** The group of a member. */
+    /** Checks the ID of a group with members. */
     static void checkGroup(String group) {
         nameProblem("group name", group).ifPresent(problem -> {
             throw new RequestException(ErrorCode.INVALID_GROUP, problem);
         });
     }
 
-    /** A group that may be without members: as in Apache Kafka offsets may be kept for one without a name. */
+    /** Checks the ID of a group that need not have members. As in Apache Kafka, offsets can be stored under an empty ID. */
     static void checkSimpleGroup(String group) {
         if (!group.isEmpty()) {
             checkGroup(group);
@@ -59,7 +57,7 @@ final class Limits {
             throw invalid("only a static member (one with an instance ID) can leave temporarily");
         }
         request.topics()
-                .ifPresent(topics -> topics.forEach(Limits::checkTopic)); // GroupWriter bounds what is stored of them
+                .ifPresent(topics -> topics.forEach(Limits::checkTopic)); // GroupWriter limits their stored size
         if (request.memberEpoch() == GroupHeartbeat.JOIN) {
             checkJoin(request);
         }
@@ -93,7 +91,7 @@ final class Limits {
         request.offsets().forEach(Limits::checkOffset);
     }
 
-    /** After a session timeout, librdkafka drops its member id but keeps its generation. Kafka answers that the member is unknown. */
+    /** After a session timeout, librdkafka drops its member ID but keeps its generation. Kafka responds that the member is unknown. */
     private static void check(CommitOffsets.Member member) {
         if (member.id().isEmpty() && member.epoch() >= 0) {
             throw new RequestException(
@@ -165,7 +163,7 @@ final class Limits {
             return Optional.of(what + " is " + bytes + " bytes long; the maximum is " + MAX_NAME);
         }
         if (name.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-            // It would be stored as another character, and two names would become one.
+            // It would be stored as a replacement character, so two names could collide.
             return Optional.of(what + " is not valid Unicode: it contains an unpaired surrogate");
         }
         return Optional.empty();

@@ -20,21 +20,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The periodic work of a group coordinator: removes silent members, follows changes of topics, and expires offsets. An unconfirmed read finds the groups
- * that need work. The decision about each group checks again, because the group may have changed in between.
+ * A group coordinator's periodic work: removes timed-out members, reacts to topic changes and expires offsets. An unconfirmed read finds
+ * the groups that need work, and each group's decision checks again because the group may have changed since.
  *
- * <p>Threading: safe for use by several threads; runs once at a time.
+ * <p>Threading: thread-safe; runs never overlap.
  */
 final class Maintenance {
     private static final System.Logger LOG = System.getLogger(Maintenance.class.getName());
 
-    /** Sessions take seconds, and looking at all members takes time. */
+    /** Sessions last for seconds, and scanning all members is not free. */
     private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(500);
 
-    /** Offsets are kept for days, and looking at all of them takes time; when topics change, it is sooner. */
+    /** Offsets are retained for days, and scanning them is expensive. A topic change triggers an earlier scan. */
     private static final Duration OFFSETS_INTERVAL = Duration.ofMinutes(1);
 
-    /** Topics are looked at when they change, and now and then: a decision under way may have seen older ones. */
+    /** Topics are checked when they change, and also periodically, because an in-flight decision may have seen an older view. */
     private static final Duration TOPICS_INTERVAL = Duration.ofSeconds(5);
 
     private final GroupWriter writer;
@@ -79,7 +79,7 @@ final class Maintenance {
         this.offsetsOfTopicsDue = new AtomicLong(clock.deadline(Duration.ZERO));
     }
 
-    /** Completes when it is done, never with a failure. */
+    /** The returned future never fails. */
     CompletableFuture<Void> run() {
         return clock.isPast(membersDue.get()) ? task.run() : CompletableFuture.completedFuture(null);
     }
@@ -100,7 +100,7 @@ final class Maintenance {
                                 .thenAccept(_ -> {})));
     }
 
-    /** Leadership has changed: the next run does not wait for a run of the last term. */
+    /** Call after a leadership change, so that the next run does not wait for one from the previous term. */
     void reset() {
         task.abandon();
         failures.forget();
@@ -111,7 +111,7 @@ final class Maintenance {
         topicsDue.set(clock.deadline(Duration.ZERO));
     }
 
-    @SuppressWarnings("ReferenceEquality") // the view promises the same object as long as nothing has changed
+    @SuppressWarnings("ReferenceEquality") // the view returns the same instance until something changes
     private CompletableFuture<Void> maintainMembers() {
         Set<String> names = membership.topics().names();
         boolean topicsToo = names != namesSeen || clock.isPast(topicsDue.get());
@@ -143,7 +143,7 @@ final class Maintenance {
                 .toList();
     }
 
-    /** Of all members, for it also starts the clocks of those that a new leader does not know. */
+    /** Visits every member, because this also starts the timers of those that a new leader has not seen. */
     private List<String> overdue(Group group) {
         if (group.members().isEmpty()) {
             return List.of(); // most groups may be abandoned
@@ -164,7 +164,7 @@ final class Maintenance {
                         member -> timeouts.removed(name, member, "did not send a heartbeat or revoke its partitions")));
     }
 
-    /** What this leaves for later no one sees: of a deleted topic no offsets are told. */
+    /** Deferred work is invisible to clients, because the offsets of a deleted topic are never returned. */
     private CompletableFuture<Void> keepOffsets() {
         Set<String> names = membership.topics().names();
         if (!areOffsetsDue(names)) {

@@ -7,17 +7,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps a lasting failure in the maintenance of one group from stopping the maintenance of the others. Each failure is logged once, although the work is
- * tried again and again.
+ * Keeps a persistent failure in one group's maintenance from blocking the others. Each failure is logged once, although the work is retried
+ * indefinitely.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class MaintenanceFailures {
     private static final System.Logger LOG = System.getLogger(MaintenanceFailures.class.getName());
 
     private final Map<String, String> said = new ConcurrentHashMap<>();
 
-    /** Passes on a retriable failure of the work for a group, so that the whole run is repeated soon. Logs any other failure. */
+    /** Propagates a retriable failure, so that the whole run is repeated soon, and logs any other. */
     CompletableFuture<Void> watch(String group, CompletableFuture<Void> work) {
         return work.exceptionallyCompose(failure -> {
             Throwable cause = CoordinatorErrors.cause(failure);

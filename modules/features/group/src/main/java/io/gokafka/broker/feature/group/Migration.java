@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Decisions about groups that change from one protocol to the other by them; for the state's thread. */
+/** Wraps decisions that may switch a group's protocol. Confined to the state's thread. */
 record Migration(Upgrade upgrade, Downgrade downgrade, ClassicCoordinator classic) {
     Migration(Topics topics, GroupSettings settings, ClassicCoordinator classic) {
         this(new Upgrade(topics, settings), new Downgrade(settings), classic);
     }
 
-    /** What a member of the consumer protocol that joins comes to, in a group that may be a classic one until now. */
+    /** Decides a consumer-protocol join, upgrading the group first if it is classic. */
     <T> Outcome<T> upgrading(Group group, Function<Group, Outcome<T>> join) {
         ShareDecisions.refuseIfShare(group, ErrorCode.UNKNOWN_GROUP);
         Optional<ClassicGeneration> generation = group.members().isEmpty() ? classic.current(group) : Optional.empty();
@@ -29,14 +29,14 @@ record Migration(Upgrade upgrade, Downgrade downgrade, ClassicCoordinator classi
         List<GroupRecord> changes = new ArrayList<>(upgrade.of(group, generation.get()));
         Outcome<T> joined = join.apply(group.with(changes));
         changes.addAll(joined.changes());
-        // It may have members that are not stored yet: they are told as well.
+        // It may have members that are not stored yet, and they must be notified too.
         if (group.classic().isEmpty()) {
             changes.addFirst(new GroupRecord.Classic(group.name(), Optional.empty()));
         }
         return new Outcome<>(changes, joined.answer());
     }
 
-    /** A decision by which the last member of the consumer protocol may have gone. */
+    /** Wraps a decision that may have removed the last consumer-protocol member. */
     <T> Outcome<T> downgrading(Group group, Outcome<T> outcome) {
         return new Outcome<>(downgrade.after(group, outcome.changes()), outcome.answer());
     }

@@ -38,14 +38,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * How far a group has read: functions of the group's state and the request. A refusal is a {@link RequestException}.
- */
+/** Decisions about a group's committed offsets. Pure; rejects a request by throwing {@link RequestException}. */
 record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks checks, Supplier<FeatureLevel> level) {
-    /** The most offsets removed in one decision. */
+    /** The maximum number of offsets removed in one decision. */
     static final int CHUNK = 1_000;
 
-    /** An upper bound of what the removal of an offset takes beside its group's name, with the longest name of a topic. */
+    /** An upper bound on the size of an offset tombstone, excluding the group name and assuming the longest topic name. */
     private static final int REMOVAL_BYTES = 300;
 
     Outcome<CommitOffsets.Result> commit(Group group, CommitOffsets request, long now) {
@@ -69,7 +67,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
                 : reset;
     }
 
-    /** The same for offsets that wait for the end of a transaction, of which this is the number. The answer is never empty. */
+    /** Stores pending offsets for the transaction with this number. The response is never empty. */
     Outcome<Optional<CommitOffsets.Result>> commit(
             Group group, CommitOffsets request, long now, ProducerIdentity producer, long transaction) {
         checks.checkInTransaction(group, request.member(), request.offsets().keySet());
@@ -87,10 +85,10 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     }
 
     /**
-     * The end of a transaction; the answer is whether offsets of the group have waited for it.
+     * Ends a transaction, and returns whether the group had pending offsets in it.
      *
-     * <p>A commit makes only the offsets of its own transaction valid. In replay an end covers the producer's earlier transactions too, and
-     * all versions must replay alike. So an abort of the earlier transactions is written first, if they have left offsets.
+     * <p>A commit must apply only its own transaction's offsets. On replay, however, an end record also covers the producer's earlier
+     * transactions, and all versions must replay alike. So if those have left offsets behind, an abort for them is written first.
      */
     static Outcome<Boolean> end(Group group, TransactionMarker marker) {
         GroupRecord.End end = endOf(group, marker, marker.number(), marker.commits());
@@ -103,7 +101,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return new Outcome<>(hasLeftovers ? List.of(earlier, end) : List.of(end), true);
     }
 
-    /** The member may have read the new topic already, and will read that topic again. So the transaction's records must not be committed. */
+    /** The member may already have read the new topic and will read it again, so the transaction's records must not be committed. */
     private void refuseIfCreatedAgain(Group group, String topic) {
         if (topics.awaitsRestore(group, topic)
                 || (topics.deleted(group, topic).isPresent()
@@ -201,7 +199,10 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return new GroupOffsets(offsets, copied);
     }
 
-    /** Imports offsets into a group without members. A link may add missing ones to any consumer group, and a restore over clients replace them. The source has bounded their number, so {@code group-max-offsets} does not. */
+    /**
+     * Imports offsets into a group without members. A link may also add missing offsets to an active consumer group, and a restore over
+     * running clients may replace them. {@code group-max-offsets} does not apply, because the source has already limited their number.
+     */
     Outcome<Boolean> importOffsets(Group group, OffsetImport wanted, OffsetImport.Source source, long now) {
         boolean overrides = source == OffsetImport.Source.RESTORE_OVER_CLIENTS;
         if (overrides || (source == OffsetImport.Source.LINK && onlyAdds(wanted, group))) {
@@ -233,7 +234,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return level.get().includes(FeatureLevel.REMOVALS) && wanted.equals(wanted.missingIn(export(group)));
     }
 
-    /** Offsets of a topic that was deleted are none, whether they are removed yet or not. */
+    /** Hides the offsets of deleted topics, even if they have not been removed yet. */
     FetchOffsets.Result fetch(Group group, FetchOffsets request) {
         CommitChecks.checkFetch(group, request.member());
         Map<TopicPartition, CommittedOffset> found = new HashMap<>();
@@ -253,7 +254,10 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return new FetchOffsets.Result(found, unstable);
     }
 
-    /** Told that there is no offset, a starting consumer would skip the restored records. Members need not wait, because the restore resets them. */
+    /**
+     * A starting consumer that found no offset would skip the restored records. Existing members need not wait, because the restore resets
+     * them.
+     */
     private boolean awaitsImport(Group group, TopicPartition partition) {
         return topics.isFilledByRestore(partition.topic()) && !checks.hasMembers(group);
     }
@@ -262,7 +266,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return group.pending().of(partition).stream().anyMatch(pending -> !topics.isGone(pending.offset()));
     }
 
-    /** Removes a part of a group; the answer is whether it was the last. */
+    /** Deletes one chunk of a group, and returns whether it was the last. */
     Outcome<Boolean> delete(Group group) {
         if (group.isVoid()) {
             throw new RequestException(ErrorCode.UNKNOWN_GROUP, "group " + group.name() + " does not exist");
@@ -275,7 +279,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return removal(group, List.copyOf(group.partitions()));
     }
 
-    /** Removes some offsets, and the group if nothing else is left of it; the answer is whether these were all. */
+    /** Removes one chunk of the offsets, and the group too if nothing else remains. Returns whether that chunk was the last. */
     static Outcome<Boolean> removal(Group group, List<TopicPartition> partitions) {
         List<GroupRecord> changes = new ArrayList<>();
         int chunk = chunk(group.name());
@@ -288,13 +292,13 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         return new Outcome<>(changes, partitions.size() <= chunk);
     }
 
-    /** As many as can be stored at once: each record has the group's name, which may be long. */
+    /** How many tombstones fit in one batch. Each repeats the group's name, which may be long. */
     private static int chunk(String group) {
         int name = group.getBytes(StandardCharsets.UTF_8).length;
         return Math.min(CHUNK, ChangeSize.MAX / 2 / (name + REMOVAL_BYTES));
     }
 
-    /** A group without members and offsets is none. */
+    /** A group without members or offsets ceases to exist. */
     static List<GroupRecord> removalOfEmpty(Group group) {
         List<GroupRecord> changes = new ArrayList<>();
         if (group.members().isEmpty() && !group.header().equals(GroupHeader.NONE)) {
@@ -317,7 +321,7 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
         }
     }
 
-    /** Several producers may have offsets of the same partition that wait. */
+    /** Several producers may have pending offsets for the same partition. */
     private void checkRoomToWait(Group group, long producerId, Set<TopicPartition> partitions) {
         int most = settings.bounds().offsets();
         long more = partitions.stream()
@@ -336,8 +340,8 @@ record OffsetDecisions(Topics topics, GroupSettings settings, CommitChecks check
     }
 
     /**
-     * The topic that is meant by a name. When the last commit came from a broker that knew more of the metadata, the
-     * topic that it noted is the newer one: this broker has yet to hear of it.
+     * The topic that a name refers to. If the last commit was handled by a broker with newer metadata, the topic that it recorded wins,
+     * because this broker has not seen it yet.
      */
     private TopicMark topicOf(Group group, TopicPartition partition) {
         TopicMark known = present(partition);

@@ -14,24 +14,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Changes that make a group's offsets follow those in another cluster. Pure. */
+/** The changes that make a group's offsets follow those in another cluster. Pure. */
 record OffsetImport(Map<TopicPartition, CommittedOffset> put, Set<TopicPartition> removed) {
 
-    /** Who imports. */
+    /** What is importing the offsets. */
     enum Source {
         LINK,
         RESTORE,
         /** A restore that replaces the offsets of running groups. */
         RESTORE_OVER_CLIENTS
     }
-    /** What an offset takes beside its group's name and its metadata, with the longest name of a topic. */
+    /** An upper bound on the size of an offset record, excluding its group name and metadata. */
     private static final int OFFSET_BYTES = 350;
 
     private static final int MAX_CHARACTER_BYTES = 3;
 
     /**
-     * All changes that would make the offsets equal. No offset lies beyond its copy's end. No offset has a leader epoch, because Java's
-     * consumer would ignore this cluster's lower epochs.
+     * All changes that would make the offsets equal. Offsets are capped at the end of the mirrored log. They carry no leader epoch, because
+     * the Java consumer would then ignore this cluster's lower epochs.
      */
     static OffsetImport towards(GroupOffsets there, GroupOffsets here, ImportTerms terms) {
         Map<TopicPartition, CommittedOffset> put = new TreeMap<>();
@@ -46,7 +46,10 @@ record OffsetImport(Map<TopicPartition, CommittedOffset> put, Set<TopicPartition
         return new OffsetImport(put, removed);
     }
 
-    /** The changes that are needed and allowed. A copied offset follows in all ways. An offset that a client has committed only goes forward. */
+    /**
+     * The changes that are both needed and allowed. An imported offset may change in any way, but one that a client committed only moves
+     * forward.
+     */
     OffsetImport allowedBy(GroupOffsets here) {
         Map<TopicPartition, CommittedOffset> allowed = new TreeMap<>(put);
         allowed.entrySet().removeIf(each -> !replaces(each.getValue(), each.getKey(), here));
@@ -70,7 +73,7 @@ record OffsetImport(Map<TopicPartition, CommittedOffset> put, Set<TopicPartition
         if (here.copied().contains(partition)) {
             return !isEqual(wanted, present);
         }
-        // Earlier versions did not mark the offsets that they copied.
+        // In data from early releases, imported offsets are not marked as such.
         return wanted.offset() > present.offset() || (isEqual(wanted, present) && present.term() < 0);
     }
 
@@ -87,7 +90,7 @@ record OffsetImport(Map<TopicPartition, CommittedOffset> put, Set<TopicPartition
         });
     }
 
-    /** The bytes of heap that the new offsets take. */
+    /** The heap size of the new offsets, in bytes. */
     long heapBytes(String group, GroupOffsets here) {
         long added = put.entrySet().stream()
                 .filter(each -> !here.offsets().containsKey(each.getKey()))
@@ -103,7 +106,7 @@ record OffsetImport(Map<TopicPartition, CommittedOffset> put, Set<TopicPartition
         return all;
     }
 
-    /** Pieces that each fit into one batch of the groups' log. */
+    /** Splits the import into pieces that each fit in one batch. */
     List<OffsetImport> pieces(String group) {
         List<OffsetImport> pieces = new ArrayList<>();
         long room = 0;

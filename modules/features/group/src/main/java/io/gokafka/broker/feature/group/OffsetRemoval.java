@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Forgets how far a group has read some partitions, but not those that its members go on from. */
+/** Deletes a group's offsets for some partitions, except those that its members still subscribe to. */
 record OffsetRemoval(Topics topics, ClassicCoordinator classic) {
     /** Throws {@link RequestException} with {@code UNKNOWN_GROUP}, or {@code GROUP_NOT_EMPTY}. */
     Outcome<DeleteOffsets.Result> delete(Group group, DeleteOffsets request) {
@@ -48,7 +48,7 @@ record OffsetRemoval(Topics topics, ClassicCoordinator classic) {
         return new Outcome<>(changes, new DeleteOffsets.Result(failures));
     }
 
-    /** The topics that members subscribe to. Throws {@code GROUP_NOT_EMPTY} when the members are no consumers. */
+    /** The topics that members subscribe to. Throws {@code GROUP_NOT_EMPTY} if the members are not consumers. */
     Predicate<String> topicsRead(Group group) {
         Optional<ClassicGeneration> generation = group.members().isEmpty() ? classic.current(group) : Optional.empty();
         if (generation.filter(g -> !g.members().isEmpty()).isPresent()) {
@@ -72,7 +72,7 @@ record OffsetRemoval(Topics topics, ClassicCoordinator classic) {
                         .forEach(p -> read.addAll(
                                 ConsumerSubscription.read(p.metadata()).topics()));
             } catch (IllegalArgumentException e) {
-                return topic -> true; // what it reads is not known, so it may be anything
+                return topic -> true; // its subscription is unknown, so it may read any topic
             }
         }
         return read::contains;

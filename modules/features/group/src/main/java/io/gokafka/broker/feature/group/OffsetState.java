@@ -41,7 +41,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Exports and imports the offsets of consumer groups. The group's coordinator decides each imported offset again. */
+/** Exports and imports consumer group offsets. The group's coordinator rechecks each imported offset. */
 final class OffsetState implements PortableState<GroupOffsets> {
     private static final int OVERRIDE_ATTEMPTS = 5;
     private static final GroupOffsets NONE = new GroupOffsets(Map.of(), Set.of());
@@ -92,7 +92,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
         return out.toBytes();
     }
 
-    /** The group's coordinator answers, and names each offset's topic. */
+    /** The group's coordinator responds, and identifies each offset's topic. */
     @Override
     public boolean readsMetadata() {
         return false;
@@ -109,7 +109,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
         for (Map.Entry<String, GroupOffsets> group : cluster.committed(
                         coordinators.requirePartition(partition).exportAllOffsets())
                 .entrySet()) {
-            // A restored log does not show a recovery any more.
+            // A restored log has no trace of a recovery, so the offsets are corrected now.
             FetchOffsets.Result corrected = cluster.committed(
                     recovered.correct(new FetchOffsets.Result(group.getValue().offsets(), Set.of())));
             parts.put(
@@ -178,8 +178,8 @@ final class OffsetState implements PortableState<GroupOffsets> {
     }
 
     /**
-     * A member's position in memory belongs to another topic of the same name. A removed member joins again, and fetches the imported offsets. The
-     * last check finds a commit from between the import and the removal.
+     * A member's in-memory position belongs to another topic with the same name. Once removed, it rejoins and fetches the imported offsets.
+     * The final check catches a commit made between the import and the removal.
      */
     private ImportReport override(String group, OffsetImport wanted, ImportTerms terms) throws InterruptedException {
         for (int attempt = 0; attempt < OVERRIDE_ATTEMPTS && write(group, wanted, terms); attempt++) {
@@ -211,7 +211,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
         return described.type() == GroupType.CONSUMER ? List.of() : described.members();
     }
 
-    /** False when the group has members here. */
+    /** Returns false if the group has members on this cluster. */
     private boolean write(String group, OffsetImport changes, ImportTerms terms) throws InterruptedException {
         try {
             for (OffsetImport piece : changes.pieces(group)) {
@@ -222,7 +222,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
             }
             return true;
         } catch (RequestException e) {
-            // A classic group with members answers so to a commit without a member.
+            // This is how a classic group with members rejects a commit from a non-member.
             if (e.code() != ErrorCode.GROUP_NOT_EMPTY && e.code() != ErrorCode.UNKNOWN_MEMBER) {
                 throw e;
             }
@@ -288,7 +288,7 @@ final class OffsetState implements PortableState<GroupOffsets> {
                 : OffsetImport.Source.LINK;
     }
 
-    /** Offsets, and then some partitions: in an export the copied ones, and in an import those to delete. */
+    /** Encodes offsets, followed by a set of partitions: the imported ones in an export, or those to delete in an import. */
     private static ByteWriter encode(Map<TopicPartition, CommittedOffset> offsets, Set<TopicPartition> partitions) {
         ByteWriter out = new ByteWriter().partitions(new TreeSet<>(offsets.keySet()));
         new TreeMap<>(offsets)

@@ -22,9 +22,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which offsets, and groups, are kept no longer: functions of the group's state and the topics. Those of a topic that was deleted
- * go, those that nobody has used for the retention go, and a group goes with its last one. Partitions whose offsets wait for the end of a
- * transaction are left alone until then.
+ * Decides which offsets and groups expire. Offsets are removed when their topic is deleted or they have been unused for the retention
+ * period, and a group is removed with its last offset. Partitions with pending transactional offsets are skipped. Pure.
  */
 record OffsetUpkeep(
         Topics topics,
@@ -32,10 +31,10 @@ record OffsetUpkeep(
         CommitChecks checks,
         CoordinatorClock clock,
         RecentSubscriptions recent) {
-    /** How long a group without members and offsets is still described as empty: so often Kafka looks for such by default. */
+    /** How long a group without members or offsets is still described as empty. This is Kafka's default cleanup interval. */
     static final Duration HUSK_KEPT = Duration.ofMinutes(10);
 
-    /** Offsets noted in one decision: they have notes of up to 12 KiB, and what is appended at once stays below 1 MiB. */
+    /** Offsets rewritten in one decision. Each has up to 12 KiB of metadata, and a batch must stay under 1 MiB. */
     private static final int NOTED_AT_ONCE = 50;
 
     OffsetUpkeep(Topics topics, GroupSettings settings, CommitChecks checks, CoordinatorClock clock) {
@@ -49,7 +48,7 @@ record OffsetUpkeep(
                 || !unnoted(group, now).isEmpty();
     }
 
-    /** Takes a step; the answer is whether nothing more is left to do. */
+    /** Takes one step, and returns whether the work is complete. */
     Outcome<Boolean> run(Group group, long now) {
         if (isHusk(group)) {
             return new Outcome<>(OffsetDecisions.removalOfEmpty(group), true);
@@ -63,7 +62,7 @@ record OffsetUpkeep(
         return new Outcome<>(unnoted, unnoted.isEmpty());
     }
 
-    /** A group of which nothing is left but that there was one; people see it for some time. */
+    /** Whether the group has neither members nor offsets left. It stays visible for a while. */
     private boolean isHusk(Group group) {
         return !checks.hasMembers(group)
                 && group.partitions().isEmpty()
@@ -72,8 +71,8 @@ record OffsetUpkeep(
     }
 
     /**
-     * The offsets of deleted topics, and those that are kept no longer. A group that never had members was in use when it
-     * last committed, another one when the last member left as well (KIP-211).
+     * The offsets that have expired or belong to deleted topics. A group counts as used at its last commit and, if it has had members, when
+     * the last one left (KIP-211).
      */
     private List<TopicPartition> obsolete(Group group) {
         Predicate<String> inUse = topicsInUse(group);
@@ -102,7 +101,7 @@ record OffsetUpkeep(
         if (group.members().isEmpty() && !isStableGroupOfConsumers(group)) {
             return _ -> true;
         }
-        // A pattern may match a topic that this broker has not heard of yet.
+        // A pattern may match a topic that this broker has not seen yet.
         Set<String> known = topics.names();
         return recent.including(group, new OffsetRemoval(topics, checks.classic()).topicsRead(group))
                 .or(topic -> !known.contains(topic));
@@ -114,14 +113,14 @@ record OffsetUpkeep(
                 && classic.current(group).map(ClassicGeneration::protocolType).equals(Optional.of(Upgrade.CONSUMER));
     }
 
-    /** The group of a copied topic is in use at the source, however long the source is away. */
+    /** A mirror topic's group is in use on the source, however long the source is unreachable. */
     private boolean followsSource(TopicPartition partition, StoredOffset stored) {
         return stored.isCopied() || topics.isCopy(partition.topic());
     }
 
     /**
-     * What was stored before topics were noted is of the topic that has the name now; from now on that is known. A copied offset becomes the
-     * group's own when its topic is promoted, and its retention begins then.
+     * Records the topic of offsets that were stored without one, assuming the topic that has the name now. An imported offset becomes the
+     * group's own when its topic is promoted, which starts its retention period.
      */
     private List<GroupRecord> unnoted(Group group, long now) {
         return group.offsets().entrySet().stream()
@@ -136,7 +135,7 @@ record OffsetUpkeep(
                 .toList();
     }
 
-    /** A broker that is behind in the metadata may know a deleted topic of the same name, which was no copy. */
+    /** A broker with stale metadata may still know a deleted topic of the same name that was not a mirror. */
     private boolean isPromoted(TopicPartition partition, StoredOffset stored) {
         return stored.isCopied()
                 && topics.mark(partition.topic())

@@ -19,17 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Stores settings that change a share group's ordering mode. The metadata's leader knows whether the mode changes, and the group's coordinator knows the workers.
+ * Stores settings that change a share group's ordering mode. The metadata leader knows whether the mode changes, and the group's
+ * coordinator knows the workers.
  *
  * <ol>
- *   <li>The metadata's leader refuses the ordinary request: see {@link GroupConfigRules#checkChange}.
- *   <li>The asking broker sends the request to the coordinator, which refuses if the group has workers, and otherwise keeps workers out.
- *   <li>The coordinator has the metadata's leader store the settings, and admits workers again when the reachable brokers know the mode.
+ *   <li>The metadata leader rejects the ordinary request; see {@link GroupConfigRules#checkChange}.
+ *   <li>The originating broker sends the request to the coordinator, which rejects it if the group has workers, and otherwise keeps them
+ *       out.
+ *   <li>The coordinator asks the metadata leader to store the settings, and admits workers again once all reachable brokers know the mode.
  * </ol>
  *
- * <p>Between brokers, an extra change in the request names the step. That change is never stored, and is refused from a client.
+ * <p>Between brokers, an extra change in the request identifies the step. It is never stored, and is rejected if a client sends it.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  */
 record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, ConsumerTimes times, ShareSettings share) {
     private static final String MODE = ShareGroupSetting.ORDERING_MODE.key();
@@ -40,7 +42,7 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    /** Writes a request in the ordinary way. If the request turns out to change the mode, writes the request through the group's coordinator. */
+    /** Writes a request the ordinary way, or through the group's coordinator if it turns out to change the mode. */
     void write(AlterGroupConfig request, ClusterCaller.Action<AlterGroupConfig> ordinary) throws InterruptedException {
         try {
             ordinary.run(request);
@@ -53,20 +55,22 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
     }
 
     /**
-     * Writes a request even if it changes the mode of a group that has workers. This is for a restore, whose topics no worker can fetch from
-     * yet. In the group's other topics, a leader delivers nothing more until the jobs in flight have ended.
+     * Writes a request even if it changes the mode of a group with workers. This is for a restore, whose topics cannot be fetched yet. In
+     * the group's other topics, leaders pause delivery until the in-flight jobs have finished.
      */
     void writeOverWorkers(AlterGroupConfig request) throws InterruptedException {
         var _ = store(request, RequestContext.LOCAL);
-        var _ = cluster.kernel().barrier().confirm(); // a broker that lags sees the mode before it sees the restore end
+        var _ = cluster.kernel()
+                .barrier()
+                .confirm(); // a lagging broker sees the mode before it sees the end of the restore
     }
 
-    /** Whether the request is a step that another broker asks for. */
+    /** Whether the request is a step requested by another broker. */
     static boolean isStep(AlterGroupConfig request) {
         return request.changes().contains(CLOSE_GROUP) || request.changes().contains(STORE);
     }
 
-    /** Carries out the step of another broker's request. */
+    /** Runs a step for another broker. */
     AlterGroupConfig.Result runStep(AlterGroupConfig step, RequestContext broker) throws InterruptedException {
         AlterGroupConfig request = with(
                 step, step.changes().stream().filter(change -> !change.name().equals(STEP)));
@@ -84,7 +88,7 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
         return cluster.await(shares.changeOrdering(request.group(), () -> storeInBackground(request)), CHANGE_TIMEOUT);
     }
 
-    /** On a thread of its own, so that workers stay out even if the caller gives up. */
+    /** Uses a separate thread, so that workers stay out even if the caller gives up. */
     private CompletableFuture<AlterGroupConfig.Result> storeInBackground(AlterGroupConfig request) {
         CompletableFuture<AlterGroupConfig.Result> done = new CompletableFuture<>();
         Thread.ofVirtual().name("share-ordering").start(() -> {
@@ -108,7 +112,7 @@ record OrderingChanges(ClusterCaller cluster, ShareGroupService shares, Consumer
                 .apply(asStep(request, STORE), () -> cluster.kernel().metadata().alterConfig(request, rules), caller);
     }
 
-    /** A partition's leader that lacked the change would serve the first worker in the old mode. */
+    /** A partition leader without the change would serve the first worker in the old mode. */
     private void awaitBrokers() throws InterruptedException {
         Set<BrokerId> behind = cluster.kernel().barrier().confirm();
         if (!behind.isEmpty()) {

@@ -6,13 +6,13 @@ import io.gokafka.api.request.RequestContext;
 import io.gokafka.broker.text.Printable;
 import java.lang.System.Logger.Level;
 
-/** Logs why members join and leave, where they say so (KIP-800). */
+/** Logs the reasons that members give for joining and leaving (KIP-800). */
 final class Reasons {
     private static final System.Logger LOG = System.getLogger(Reasons.class.getName());
 
     private Reasons() {}
 
-    /** A member joins, perhaps again. */
+    /** Logs a join or rejoin. */
     static void joins(JoinGroup request, RequestContext caller) {
         if (!request.reason().isBlank()) {
             LOG.log(
@@ -28,7 +28,7 @@ final class Reasons {
         }
     }
 
-    /** Members have left, or an operator has removed them. */
+    /** Logs members that have left or were removed by an operator. */
     static void left(LeaveGroup request, LeaveGroup.Result result, RequestContext caller) {
         for (int i = 0; i < request.members().size(); i++) {
             LeaveGroup.Member member = request.members().get(i);

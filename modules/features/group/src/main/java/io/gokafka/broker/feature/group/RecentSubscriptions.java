@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Remembers when running groups last subscribed to their quiet topics. The last commit of a quiet topic may be older than the retention, and that
- * offset must outlast a restart of the topic's only subscriber. Nothing is stored, so a new leader first watches for a while.
+ * Remembers when active groups last subscribed to their idle topics. The last commit for an idle topic may be older than the retention
+ * period, and it must survive a restart of the topic's only subscriber. Nothing is stored, so a new leader observes for a while first.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class RecentSubscriptions {
     private static final Duration NEW_LEADER_WATCHES = Duration.ofHours(1);
@@ -34,13 +34,13 @@ final class RecentSubscriptions {
         lastSeen.values().removeIf(time -> clock.isUnusedFor(retention, time));
     }
 
-    /** Leadership has changed. */
+    /** Call after a leadership change. */
     synchronized void reset() {
         watchedSince = Long.MAX_VALUE;
         lastSeen.clear();
     }
 
-    /** Notes the group's subscription, and returns the topics that the group subscribes to or may lately have subscribed to. */
+    /** Records the group's subscription, and returns the topics that it subscribes to or may have subscribed to recently. */
     synchronized Predicate<String> including(Group group, Predicate<String> subscribed) {
         long now = clock.millis();
         long quietBefore = now - retention.toMillis() / 2;

@@ -28,18 +28,18 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Takes a committed offset back to where its partition went on after a recovery. New records get the offsets of lost records, so a group that had
- * read the lost records would skip the new ones.
+ * Rewinds a committed offset to the point where its partition resumed after a recovery. New records reuse the offsets of lost ones, so a
+ * group that had read the lost records would skip them.
  *
- * <p>Threading: safe for use by several threads. A partition that was never recovered costs one look at the metadata.
+ * <p>Threading: thread-safe. A partition that was never recovered costs one metadata lookup.
  */
 final class RecoveredOffsets {
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /** Offsets have notes of up to 12 KiB, and what is appended at once stays below 1 MiB. */
+    /** Each offset has up to 12 KiB of metadata, and a batch must stay under 1 MiB. */
     private static final int MAX_AT_ONCE = 50;
 
-    /** What a partition's leader has said when the metadata had this term. */
+    /** The recoveries that a partition's leader reported while the metadata had this term. */
     private record Known(long term, List<DescribeLeaders.Recovery> recoveries) {}
 
     private final BrokerId self;
@@ -53,7 +53,7 @@ final class RecoveredOffsets {
         this.leaders = leaders;
     }
 
-    /** Does not block. Fails with {@code UNAVAILABLE} while the leader of a recovered partition has never answered. */
+    /** Does not block. Fails with {@code UNAVAILABLE} until the leader of a recovered partition has responded once. */
     CompletableFuture<FetchOffsets.Result> correct(FetchOffsets.Result stored) {
         ClusterImage image = metadata.get();
         Map<PartitionKey, TopicPartition> recovered = new HashMap<>();

@@ -20,10 +20,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Gatherers;
 
 /**
- * Writes committed offsets again, so that readers of {@code __consumer_offsets} find each group's latest commit. The state does not change.
- * A partition with offsets of an open transaction is left out, because the record would drop those offsets.
+ * Rewrites committed offsets unchanged, so that readers of {@code __consumer_offsets} find each group's latest commit. Partitions with
+ * pending transactional offsets are skipped, because the record would drop those.
  *
- * <p>Threading: {@link #afterTruncations} is for one thread, and blocks.
+ * <p>Threading: {@link #afterTruncations} is single-threaded and blocks.
  */
 final class RepeatedOffsets {
     static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -31,7 +31,7 @@ final class RepeatedOffsets {
     /** The repeated offsets may cause the next truncation themselves. */
     private static final Duration MIN_GAP = Duration.ofMinutes(10);
 
-    /** So many records with the longest names and notes fit into one batch. */
+    /** This many records fit in one batch, even with the longest names and metadata. */
     private static final int AT_ONCE = 20;
 
     private record Written(long fromOffset, long nextAllowed) {}
@@ -48,7 +48,7 @@ final class RepeatedOffsets {
     /** Adds the offsets that take effect with the end of a transaction. Readers do not see an offset while its transaction is open. */
     static Outcome<Boolean> withEnd(Group group, long producerId, Outcome<Boolean> end) {
         if (!end.answer() || group.hasLongName()) {
-            return end; // the limit of long names must not refuse an end
+            return end; // the limit on long names must not reject the end of a transaction
         }
         Group after = new Group(group.name());
         group.pending()
@@ -63,7 +63,7 @@ final class RepeatedOffsets {
         return ChangeSize.of(all) <= ChangeSize.MAX ? new Outcome<>(all, true) : end;
     }
 
-    /** The log is cut behind each snapshot, where Kafka's log is compacted. The commits of idle groups would go with the old records. */
+    /** Unlike Kafka's compacted log, this one is truncated after each snapshot, which would drop the commits of idle groups. */
     void afterTruncations(List<GroupCoordinator> leading) throws InterruptedException {
         for (GroupCoordinator coordinator : leading) {
             TopicPartition name = coordinator.partition();
@@ -82,7 +82,7 @@ final class RepeatedOffsets {
         }
     }
 
-    /** Returns false when a write has failed, as after a change of the leader. */
+    /** Returns false if a write failed, for example after a leader change. */
     static boolean writeAll(GroupWriter writer) throws InterruptedException {
         try {
             for (String name : writer.operations()

@@ -7,24 +7,24 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Tells an operator's reset of offsets from the progress of a consumer that assigns its own partitions. The requests are the same. But a
- * consumer goes on committing over one connection, and its offsets only move forward.
+ * Distinguishes an operator's offset reset from the progress of a consumer that assigns its own partitions. The requests look the same, but
+ * a consumer keeps committing over one connection, and its offsets only move forward.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class Resets {
     private static final int FIRST_COMMITS = 100;
     private static final int MAX_CONNECTIONS = 20_000;
     private static final int MAX_PARTITIONS = 50_000;
 
-    /** The client id of the HTTP API, whose only commits are resets. */
+    /** The client ID of the HTTP API, whose only commits are resets. */
     private static final String OF_CONSOLE = "http";
 
-    // The keys have hashes, as names may be long. The entry that was used longest ago is first.
+    // Keyed by hashes, because names may be long. The least recently used entry is first.
     private final SequencedMap<String, Integer> commitsOfConnection = new LinkedHashMap<>(16, 0.75f, true);
     private final SequencedMap<Long, Long> lastOffsets = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Notes a commit of a member or of a transaction. Such a commit is no reset, but a later reset may go back from there. */
+    /** Records a commit by a member or a transaction. It is never a reset, but a later reset may move back from it. */
     synchronized void noteProgress(CommitOffsets request) {
         if (!lastOffsets.isEmpty()) {
             request.offsets()
@@ -32,7 +32,7 @@ final class Resets {
         }
     }
 
-    /** Notes any other commit, and tells whether it counts as a reset. */
+    /** Records any other commit, and returns whether it counts as a reset. */
     synchronized boolean isReset(RequestContext client, CommitOffsets request) {
         int count = commitsOfConnection.merge(
                 client.remote() + " " + request.group().hashCode(),

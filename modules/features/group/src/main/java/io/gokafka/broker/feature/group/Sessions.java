@@ -15,33 +15,33 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of members and does not write down: until when they are waited for, and what they last said they
- * have. A new leader knows nothing, and gives every member a fresh session.
+ * The leader's unreplicated view of members: their deadlines, and the partitions that they last reported owning. A new leader starts empty
+ * and gives every member a fresh session.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class Sessions {
     private final Map<Key, Session> sessions = new ConcurrentHashMap<>();
     private final CoordinatorClock clock;
     private final Function<String, Duration> usualTimeout;
 
-    /** Made once for a partition; the timeout is that of a group's members that do not bring their own. */
+    /** Creates the sessions of one partition. The timeout applies to members that do not specify their own. */
     Sessions(CoordinatorClock clock, Function<String, Duration> usualTimeout) {
         this.clock = clock;
         this.usualTimeout = usualTimeout;
     }
 
-    /** A request came in. Its decision may take long, and the member is not to blame for that. */
+    /** Extends the session when a request arrives, so that a slow decision does not time the member out. */
     void heard(String group, String member) {
         sessions.computeIfPresent(new Key(group, member), (k, session) -> renewed(session));
     }
 
-    /** A member of the classic protocol has joined, or has joined again as it was told to. */
+    /** Records that a classic-protocol member has joined or rejoined. */
     void joined(String group, String member, Duration timeout) {
         sessions.put(new Key(group, member), fresh(timeout));
     }
 
-    /** A member of the classic protocol was told to join again, and has some time for it. */
+    /** Gives a classic-protocol member a deadline to rejoin. */
     void mustJoin(String group, String member, Duration within) {
         sessions.computeIfPresent(
                 new Key(group, member),
@@ -50,7 +50,7 @@ final class Sessions {
                         : session.revoking(OptionalLong.of(clock.deadline(within))));
     }
 
-    /** The member belongs to the group, and has perhaps said what it owns. */
+    /** Records that the member is in the group, and the partitions that it owns if it reported them. */
     void confirmed(String group, String member, Optional<SortedSet<TopicPartition>> owned) {
         sessions.compute(new Key(group, member), (k, session) -> {
             Session fresh = fresh(usualTimeout.apply(group)); // which may have changed
@@ -66,8 +66,7 @@ final class Sessions {
     }
 
     /**
-     * Whether a member was not heard of for too long, or takes too long to give up partitions. Starts the clocks that
-     * do not run.
+     * Whether a member has exceeded its session timeout or is too slow to revoke partitions. Starts any timers that are not running yet.
      */
     boolean isOverdue(String group, String id, Member member) {
         Session session = sessions.compute(
@@ -78,7 +77,7 @@ final class Sessions {
                 || (session.revokeBy.isPresent() && clock.isPast(session.revokeBy.getAsLong()));
     }
 
-    /** Forgets those who are members no longer. */
+    /** Drops the sessions of former members. */
     void retain(BiPredicate<String, String> isMember) {
         sessions.keySet().removeIf(key -> !isMember.test(key.group, key.member));
     }
@@ -116,10 +115,10 @@ final class Sessions {
     /**
      * A member's session.
      *
-     * @param timeout how long it may be silent
-     * @param deadline when the member has left, if it is not heard of
-     * @param owned what it last said it has, if it did
-     * @param revokeBy when it must have given up what it was told to, if it was
+     * @param timeout the session timeout
+     * @param deadline when the session expires without another request
+     * @param owned the partitions that the member last reported, if any
+     * @param revokeBy the deadline for a pending revocation, if any
      */
     private record Session(
             Duration timeout, long deadline, Optional<SortedSet<TopicPartition>> owned, OptionalLong revokeBy) {

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Finds the coordinator of a group for {@link ShareGroups}, and for joins and deletions, which need the share feature. Safe for use by several threads. */
+/** Finds a group's coordinator for {@link ShareGroups}, and for joins and deletions, which need the share feature. Thread-safe. */
 final class ShareGroupService implements ShareGroups {
     private final CoordinatorRuntime<GroupCoordinator> coordinators;
     private volatile Function<String, CompletableFuture<Void>> deleteState =

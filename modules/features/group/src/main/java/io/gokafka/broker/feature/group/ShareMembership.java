@@ -29,10 +29,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Drives the share groups of one partition: brings requests to {@link ShareDecisions}, and removes silent members. The deadlines of members are
- * not stored, so a new leader gives each member a whole session.
+ * Drives the share groups of one partition: passes requests to {@link ShareDecisions} and removes timed-out members. Deadlines are not
+ * stored, so a new leader gives each member a full session.
  *
- * <p>Threading: safe for use by several threads; nothing blocks. Errors: see {@link GroupCoordinator}.
+ * <p>Threading: thread-safe and non-blocking. Errors: see {@link GroupCoordinator}.
  */
 final class ShareMembership {
     private static final System.Logger LOG = System.getLogger(ShareMembership.class.getName());
@@ -47,10 +47,10 @@ final class ShareMembership {
     private final LeaderTask expiry;
     private final Map<MemberKey, Long> deadlines = new ConcurrentHashMap<>();
 
-    /** The groups that take no new member now, each with the number of operations that need the group empty. */
+    /** The groups that are closed to new members, each with the number of operations that need it to stay empty. */
     private final Map<String, Integer> closed = new ConcurrentHashMap<>();
 
-    /** A member that repeats an unanswered heartbeat waits for the same decision. Repetitions would make a slow group ever slower. */
+    /** A retried heartbeat waits for the original's decision. Otherwise retries would make a slow group even slower. */
     private final Map<MemberKey, Pending> pending = new ConcurrentHashMap<>();
 
     private volatile long expiryDue;
@@ -80,7 +80,7 @@ final class ShareMembership {
         Limits.check(request);
         ShareGroupConfig config = configs.apply(request.group());
         MemberKey key = new MemberKey(request.group(), request.memberId());
-        // The decision may take long, and the member is not to blame for that.
+        // A slow decision must not time the member out.
         deadlines.computeIfPresent(key, (_, _) -> clock.deadline(config.sessionTimeout()));
         Pending earlier = pending.get(key);
         if (earlier != null && earlier.request.equals(request) && !earlier.answer.isDone()) {
@@ -120,7 +120,7 @@ final class ShareMembership {
                 .thenAccept(_ -> {});
     }
 
-    /** Notes partitions that no member fetches from. Further members get these partitions with their next heartbeats. */
+    /** Records partitions that no member is fetching from. Additional members get them with their next heartbeats. */
     CompletableFuture<Void> reportStalled(String name, List<TopicPartition> partitions) {
         Limits.checkGroup(name);
         ShareGroupConfig config = configs.apply(name);
@@ -149,7 +149,7 @@ final class ShareMembership {
         return List.copyOf(subscribers.keySet());
     }
 
-    /** Creates a missing group within the limits that hold for a join. */
+    /** Creates the group if it is missing, subject to the same limits as a join. */
     CompletableFuture<Void> create(String name, RequestContext caller, Runnable beforeCreation) {
         Limits.checkGroup(name);
         return writer.askedBy(caller)
@@ -172,7 +172,7 @@ final class ShareMembership {
                 .whenComplete((_, _) -> closed.computeIfPresent(name, (_, count) -> count == 1 ? null : count - 1));
     }
 
-    /** As {@link #whileEmpty}, for a change of the ordering mode. The group need not exist, and is not created. */
+    /** Like {@link #whileEmpty}, for a change of the ordering mode. The group need not exist, and is not created. */
     <T> CompletableFuture<T> changeOrdering(String name, Supplier<CompletableFuture<T>> change) {
         Limits.checkGroup(name);
         return fence.around(name, this::checkNoWorkers, change);
@@ -202,7 +202,7 @@ final class ShareMembership {
                         })));
     }
 
-    /** Removes the members whose session has ended. Completes when that is done, never with a failure. */
+    /** Removes the members whose sessions have expired. The returned future never fails. */
     CompletableFuture<Void> tick() {
         return clock.isPast(expiryDue) ? expiry.run() : CompletableFuture.completedFuture(null);
     }
@@ -224,7 +224,7 @@ final class ShareMembership {
         }
         if (!group.isShare()) {
             beforeCreation.run();
-            writer.classic().release(group.name()); // ids that were offered to classic members
+            writer.classic().release(group.name()); // IDs that were offered to classic members
         }
     }
 

@@ -20,13 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Offsets that take effect with a transaction (KIP-98, KIP-447). They are stored once the transaction's coordinator has said that this partition
- * belongs to it: so there will be a marker, which makes them valid or drops them.
+ * Transactional offset commits (KIP-98, KIP-447). Offsets are stored only after the transaction coordinator has confirmed that this
+ * partition is part of the transaction, which guarantees a marker that applies or drops them.
  *
- * <p>Threading: safe for use by several threads; nothing blocks.
+ * <p>Threading: thread-safe and non-blocking.
  */
 final class TransactionalCommits {
-    /** How often a coordinator is asked for one commit: again when a transaction of the producer has ended meanwhile. */
+    /** The maximum number of verifications per commit. One is repeated if a transaction of the producer has ended in the meantime. */
     private static final int QUESTIONS = 3;
 
     private final GroupWriter writer;
@@ -46,8 +46,8 @@ final class TransactionalCommits {
     }
 
     /**
-     * Stores offsets that wait for the transaction's end. Fails as {@link GroupCoordinator#commit} and as the coordinator of the transaction does, and
-     * throws {@code UNSUPPORTED} when a broker of the cluster knows no transactions.
+     * Stores offsets as pending until the transaction ends. Fails like {@link GroupCoordinator#commit}, or with the transaction
+     * coordinator's error.
      */
     CompletableFuture<CommitOffsets.Result> commit(
             CommitOffsets request, CommitOffsets.InTransaction in, RequestContext caller) {
@@ -76,7 +76,7 @@ final class TransactionalCommits {
                         .orElseGet(() -> commit(request, in, caller, questions - 1)));
     }
 
-    /** The client must not take a change of the transaction's coordinator for one of the group's. */
+    /** The client must not mistake a move of the transaction coordinator for a move of the group coordinator. */
     private CompletableFuture<Long> ask(CommitOffsets.InTransaction in) {
         return CompletableFuture.completedFuture(in.producer())
                 .thenCompose(
@@ -94,12 +94,12 @@ final class TransactionalCommits {
     }
 
     /**
-     * Ends a transaction in all groups that have offsets which wait for it; a repetition changes nothing.
+     * Ends a transaction in all groups that have pending offsets in it. Idempotent.
      *
-     * @return completes when readers of the groups' offsets see it. Fails with {@code NOT_LEADER}, or {@code INDETERMINATE}: then the end may come again
+     * @return a future that completes once readers see the outcome. It can be retried after {@code NOT_LEADER} or {@code INDETERMINATE}
      */
     CompletableFuture<Void> end(TransactionMarker marker) {
-        // First the commits under way, then the state: a commit that is decided meanwhile is in one of the two.
+        // Check in-flight commits before the state, so that a commit decided in between shows up in one of them.
         Set<String> underWay = inFlight.end(marker.producerId(), marker.number());
         return operations
                 .readUnconfirmed(state -> waitingForCurrent(marker, state))
@@ -109,7 +109,7 @@ final class TransactionalCommits {
                 });
     }
 
-    /** Ends the transaction in some groups, and then in all others that the confirmed state has. */
+    /** Ends the transaction in the given groups, and then in any others that the confirmed state shows. */
     private CompletableFuture<Void> end(Set<String> groups, TransactionMarker marker) {
         List<CompletableFuture<Boolean>> ends = groups.stream()
                 .map(name -> writer.decide(name, group -> end(group, marker)))
@@ -120,9 +120,10 @@ final class TransactionalCommits {
     }
 
     /**
-     * The groups that wait for a marker, by a state that has all that was committed before the marker came.
+     * The groups that are waiting for a marker, according to a state that includes everything committed before it arrived.
      *
      * @param hasCommitted whether a record for the marker was committed and replayed here, which confirms the state without another round
+     *     trip
      */
     private CompletableFuture<Set<String>> stillWaitingFor(TransactionMarker marker, boolean hasCommitted) {
         return hasCommitted
@@ -130,7 +131,7 @@ final class TransactionalCommits {
                 : operations.readConfirmed(state -> waitingFor(marker, state));
     }
 
-    /** A client's marker has no number. If such a marker leaves all offsets of its producer waiting, its epoch is out of date. */
+    /** A client's marker has no number. If it leaves all of its producer's offsets pending, its epoch is stale. */
     private static Set<String> waitingForCurrent(TransactionMarker marker, GroupsState state) {
         Set<String> waiting = waitingFor(marker, state);
         if (marker.number() == 0
@@ -158,7 +159,7 @@ final class TransactionalCommits {
         return RepeatedOffsets.withEnd(group, marker.producerId(), outcome);
     }
 
-    /** Leadership came or went. */
+    /** Call after a leadership change. */
     void onLeadership() {
         inFlight.voidAll();
     }

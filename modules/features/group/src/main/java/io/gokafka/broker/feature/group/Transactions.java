@@ -6,10 +6,10 @@ import io.gokafka.broker.state.FeatureLevel;
 import java.util.function.Supplier;
 
 /**
- * What the groups of a partition need for offsets that are committed in transactions.
+ * What a partition's groups need for transactional offset commits.
  *
- * @param partition the partition of {@code __consumer_offsets}, which is the one that takes part in the transactions
- * @param check asks the coordinators of transactions
- * @param level that of the cluster
+ * @param partition the partition of {@code __consumer_offsets}, which takes part in the transactions
+ * @param check queries transaction coordinators
+ * @param level the cluster's feature level
  */
 public record Transactions(TopicPartition partition, TransactionCheck check, Supplier<FeatureLevel> level) {}

@@ -30,16 +30,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Makes a classic group one whose coordinator assigns (KIP-848, online upgrade): its members go on speaking the classic
- * protocol, and keep what their leading member has assigned to them. Pure.
+ * Converts a classic group to the consumer protocol (KIP-848 online upgrade). Its members keep speaking the classic protocol, and keep the
+ * partitions that the group leader assigned to them. Pure.
  */
 record Upgrade(Topics topics, GroupSettings settings) {
     /** The protocol type of consumers. */
     static final String CONSUMER = "consumer";
 
     /**
-     * The records that do it; none when the group has no classic members. Throws {@link RequestException} with {@code
-     * UNKNOWN_GROUP}, as Kafka does, when it cannot be done: there is no such group for the consumer protocol.
+     * The records for the upgrade; none if the group has no classic members. If the upgrade is impossible, throws {@link RequestException}
+     * with {@code UNKNOWN_GROUP}, as Kafka does, because no such group exists for the consumer protocol.
      */
     List<GroupRecord> of(Group group, ClassicGeneration generation) {
         List<GroupRecord> changes = new ArrayList<>();
@@ -77,7 +77,7 @@ record Upgrade(Topics topics, GroupSettings settings) {
     private Member convert(
             String group, ClassicGeneration generation, ClassicMember member, Set<TopicPartition> taken) {
         List<JoinGroup.Protocol> protocols = new ArrayList<>(member.protocols());
-        // The one in use comes first: the member is told that it stays so.
+        // The current protocol goes first, because the member is told that it remains in use.
         protocols.sort((a, b) -> Boolean.compare(isInUse(generation, b), isInUse(generation, a)));
         try {
             ConsumerSubscription wants =
@@ -86,7 +86,7 @@ record Upgrade(Topics topics, GroupSettings settings) {
             if (has.hasUserData()) {
                 throw impossible(group, "it uses a custom assignor");
             }
-            // Two that have the same partition are a defect of their assignor; the first keeps it.
+            // If a faulty assignor gave a partition to two members, the first keeps it.
             SortedSet<TopicPartition> assigned = PartitionSets.filter(has.partitions(), p -> exists(p) && taken.add(p));
             Identity who = new Identity(member.clientId(), member.remote(), member.instanceId(), wants.rack());
             return Member.joining(
@@ -111,7 +111,7 @@ record Upgrade(Topics topics, GroupSettings settings) {
                         < topics.partitionCount(partition.topic()).orElse(0);
     }
 
-    /** Names that no topic can have are none. */
+    /** Drops invalid topic names. */
     static Set<String> valid(Set<String> names) {
         return names.stream().filter(name -> TopicNames.problem(name).isEmpty()).collect(Collectors.toSet());
     }

@@ -29,15 +29,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads one coordinator's consumer groups for lag statistics. Leadership is not confirmed. The groups of all coordinators are ranked first,
- * so only the offsets of the chosen groups are copied. Safe for use by several threads; nothing blocks.
+ * Reads one coordinator's consumer groups for lag statistics, without confirming leadership. The groups of all coordinators are ranked
+ * first, so that only the selected groups' offsets are copied. Thread-safe and non-blocking.
  */
 record UsageReader(StateOperations<GroupsState> operations, Descriptions descriptions, OffsetDecisions offsets) {
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(1);
     private static final int GROUP_BYTES = 800;
     private static final int OFFSET_BYTES = 200;
 
-    /** Groups with members all have this time. Their names decide then, so their series do not come and go with each commit. */
+    /** All groups with members share this time and are therefore ranked by name, so their series do not come and go with each commit. */
     private static final long IN_USE = Long.MAX_VALUE;
 
     private record Candidate(UsageReader reader, ListGroups.Group brief, long lastUse, long bytes) {
@@ -97,7 +97,7 @@ record UsageReader(StateOperations<GroupsState> operations, Descriptions descrip
                 .forEach(group -> best.offer(candidate(group)));
     }
 
-    /** Each series of an offset repeats the names of its group and topic, so long names count for each offset. */
+    /** Each offset's series repeats the group and topic names, so long names count once per offset. */
     private Candidate candidate(Group group) {
         ListGroups.Group brief = descriptions.brief(group);
         long lastCommit = 0;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The offsets of one partition of {@code __consumer_offsets} that wait for the end of one transaction.
+ * One transaction's pending offsets in one partition of {@code __consumer_offsets}.
  *
  * @param transaction the transaction
  * @param offsets its offsets
@@ -25,7 +25,7 @@ public record WaitingOffsets(Transaction transaction, List<Offset> offsets) {
         offsets = List.copyOf(offsets);
     }
 
-    /** All that wait in a state; for the state's thread. */
+    /** All pending offsets in a state. Call on the state's thread. */
     static List<WaitingOffsets> in(GroupsState state) {
         Map<Transaction, List<Offset>> all = new LinkedHashMap<>();
         for (String name : state.groupsWaiting()) {

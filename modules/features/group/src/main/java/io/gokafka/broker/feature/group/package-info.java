@@ -1,21 +1,22 @@
 /**
- * Consumer groups: who belongs to a group, which partitions each member reads, and how far the group has read. Both of Kafka's protocols are
- * there, the classic one and that of KIP-848, and a group may change from one to the other while it has members.
+ * Consumer groups: their members, the partitions that each reads, and their committed offsets. Both of Kafka's protocols are supported, the
+ * classic one and that of KIP-848, and a group can switch between them while it has members.
  *
- * <p>The leader of a partition of {@code __consumer_offsets} runs a {@link io.gokafka.broker.feature.group.GroupCoordinator}, where every request begins:
+ * <p>Every request starts at the {@link io.gokafka.broker.feature.group.GroupCoordinator} on the leader of a {@code __consumer_offsets}
+ * partition. The subpackages are:
  *
  * <ul>
- *   <li>{@code state}: what is stored of the groups, and the records that change it
- *   <li>{@code consumer}: the consumer protocol (KIP-848): joining, heartbeats, rebalances
- *   <li>{@code assign}, {@code topics}: who reads what; which topics a subscription means
- *   <li>{@code classic}: the classic protocol, whose members assign
- *   <li>{@code migration}: what the one protocol has to know of the other
- *   <li>{@code share}: the members of share groups (KIP-932), which {@code ShareMembership} drives
+ *   <li>{@code state}: the stored groups, and the records that change them
+ *   <li>{@code consumer}: the consumer protocol (KIP-848), with joins, heartbeats and rebalances
+ *   <li>{@code assign}, {@code topics}: the assignors, and the topics that a subscription resolves to
+ *   <li>{@code classic}: the classic protocol, in which a member computes the assignment
+ *   <li>{@code migration}: what each protocol must know about the other
+ *   <li>{@code share}: share group membership (KIP-932), which {@code ShareMembership} drives
  *   <li>{@code config}: settings
  * </ul>
  *
- * <p>This package brings requests to the state's thread, stores what is decided ({@code GroupWriter}), answers, and keeps offsets. Those that are committed in
- * a transaction wait for its end ({@code TransactionalCommits}).
+ * <p>This package runs requests on the state's thread, stores the decisions ({@code GroupWriter}), responds, and manages offsets. Offsets
+ * committed in a transaction stay pending until it ends ({@code TransactionalCommits}).
  */
 @NullMarked
 package io.gokafka.broker.feature.group;

@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a coordinator's commits back while a backup notes the ends of all logs. A hold only makes the backup likely to succeed: the backup's
- * proof is {@link TransactionsState#commits}. So a hold may end at any time, and needs no record.
+ * Pauses a coordinator's commits while a backup records the ends of all logs. A hold only makes the backup likely to succeed, and its
+ * correctness rests on {@link TransactionsState#commits}. So a hold may end at any time, and needs no record.
  *
- * <p>Threading: safe for use by several threads; nothing blocks.
+ * <p>Threading: thread-safe and non-blocking.
  */
 final class CommitHold {
-    /** A backup that has failed, or whose broker is gone, delays producers no longer than this. */
+    /** The longest that a failed or abandoned backup can delay producers. */
     static final Duration MAX_HOLD = Duration.ofSeconds(3);
 
     private record Hold(UUID id, CompletableFuture<Void> ended) {}
@@ -26,13 +26,13 @@ final class CommitHold {
     private final Set<Commit> running = new HashSet<>();
     private @Nullable Hold hold;
 
-    /** Makes a commit now, or at the end of the hold. */
+    /** Runs a commit now, or when the hold ends. */
     <T> CompletableFuture<T> pass(Supplier<CompletableFuture<T>> commit) {
         Commit passing = new Commit(new CompletableFuture<>());
         return enter(passing).thenCompose(_ -> commit.get()).whenComplete((_, _) -> leave(passing));
     }
 
-    /** A commit that has waited for one hold does not wait for the next hold too. */
+    /** A commit that has waited for one hold does not wait for the next. */
     private synchronized CompletableFuture<Void> enter(Commit commit) {
         running.add(commit);
         return hold == null ? CompletableFuture.completedFuture(null) : hold.ended();
@@ -45,7 +45,7 @@ final class CommitHold {
         commit.decided().complete(null);
     }
 
-    /** Begins a hold, and ends any other. Completes when the commits that have passed are decided. */
+    /** Begins a hold, replacing any other. Completes once the commits that were already admitted are decided. */
     CompletableFuture<Void> begin(UUID id) {
         Hold next = new Hold(
                 id, new CompletableFuture<Void>().completeOnTimeout(null, MAX_HOLD.toNanos(), TimeUnit.NANOSECONDS));
@@ -62,7 +62,7 @@ final class CommitHold {
         return CompletableFuture.allOf(passed);
     }
 
-    /** Ends a hold, unless another hold has followed. */
+    /** Ends a hold, unless another has replaced it. */
     void end(UUID id) {
         Hold current;
         synchronized (this) {

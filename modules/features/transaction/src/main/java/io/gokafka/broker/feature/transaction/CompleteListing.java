@@ -18,17 +18,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The transactional producers of all partitions of {@code __transaction_state}. An instance exists only when every partition is covered. So
- * a producer that is missing here is unknown to all coordinators.
+ * The transactional producers in all partitions of {@code __transaction_state}. An instance exists only if every partition is covered, so a
+ * producer that is missing here is unknown to all coordinators.
  *
- * <p>A broker's list covers a partition if the broker leads the partition in the same term before and after it makes the list. The broker
- * has then led all the time, and a leader reads its part of the list by a confirmed read or fails. This holds for brokers of all versions.
+ * <p>A broker's list covers a partition if the broker leads it in the same term before and after making the list. It has then been the
+ * leader throughout, and a leader either reads its part with a confirmed read or fails.
  *
  * <p>Threading: immutable.
  */
 final class CompleteListing {
 
-    /** A producer, and the broker that has listed it. */
+    /** A producer, and the broker that listed it. */
     record Listed(BrokerId coordinator, ListTransactions.Transaction transaction) {}
 
     private record Led(int partition, long term) {}
@@ -40,10 +40,10 @@ final class CompleteListing {
     }
 
     /**
-     * Asks the leaders that the metadata names; blocks.
+     * Queries the leaders that the metadata names. Blocks.
      *
      * @param oneTry how long to wait for each list
-     * @throws RequestException when a partition is not covered
+     * @throws RequestException if a partition is not covered
      */
     static CompleteListing ask(ClusterImage image, Peers peers, Duration oneTry) throws InterruptedException {
         Map<Long, Listed> producers = new HashMap<>();

@@ -9,16 +9,16 @@ import java.util.OptionalLong;
 /**
  * Decides how transactions end.
  *
- * <p>Producers of Kafka's second transaction protocol (KIP-890) get another epoch with each end, so a repetition is known by the former one. With the
- * first protocol the epoch stays, and a repetition looks like the end of the next transaction.
+ * <p>With version 2 of Kafka's transaction protocol (KIP-890), each end bumps the producer's epoch, so a retry is recognized by the
+ * previous one. With version 1 the epoch stays the same, and a retry looks like the end of the next transaction.
  */
 final class Ending {
     private Ending() {}
 
     /**
-     * Decides what a producer asks for.
+     * Decides a producer's request.
      *
-     * @param freshId a new producer id, if there is one
+     * @param freshId a new producer ID, if one has been allocated
      */
     static Step<EndTransaction.Result> decide(
             Optional<TransactionalProducer> stored, EndTransaction request, OptionalLong freshId, long now) {
@@ -34,8 +34,8 @@ final class Ending {
     }
 
     /**
-     * The producer has another epoch by now, which it may not know. When it wants to commit what is aborted, its time was up: as from Kafka, it is
-     * fenced. Kafka Streams begins anew then, and ends for good after any other error.
+     * The producer's epoch has been bumped, which it may not know. If it tries to commit an aborted transaction, it has timed out and is
+     * fenced, as in Kafka. Kafka Streams recovers from that, but shuts down on any other error.
      */
     private static Step<EndTransaction.Result> repeated(TransactionalProducer producer, boolean commits) {
         return switch (producer.state()) {
@@ -52,7 +52,7 @@ final class Ending {
 
     private static Step<EndTransaction.Result> renewing(
             TransactionalProducer producer, EndTransaction request, OptionalLong freshId, long now) {
-        if (producer.isEnding()) { // the transaction before
+        if (producer.isEnding()) { // the previous transaction
             throw ProducerErrors.concurrent(producer);
         }
         if (request.commits() && producer.state() != TransactionState.ONGOING) {
@@ -89,9 +89,9 @@ final class Ending {
     }
 
     /**
-     * Aborts an open transaction and refuses its producer from now on: by the next epoch, which nobody has yet.
+     * Aborts an open transaction, and fences its producer by bumping the epoch.
      *
-     * @param mayGoOn whether the producer gets that epoch if it asks for it, as no other instance has taken over
+     * @param mayGoOn whether the producer may obtain the new epoch, because no other instance has taken over
      */
     static TransactionalProducer fence(TransactionalProducer producer, boolean mayGoOn, long now) {
         ProducerIdentity identity = producer.identity();

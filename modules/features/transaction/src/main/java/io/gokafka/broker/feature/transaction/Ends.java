@@ -13,15 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The ends of transactions that partitions are being told of, or have been told of lately.
+ * Tracks the transactions whose markers are being written, or were written recently.
  *
- * <p>That all partitions know of an end is remembered here, and only stored with the producer's next change or some time later: so the next transaction
- * need not wait for that. A coordinator that takes over in between tells the partitions once more, which changes nothing there.
+ * <p>Completion is remembered here, and only stored with the producer's next change or after a delay, so the next transaction need not wait
+ * for that write. A coordinator that takes over in between sends the markers again, which is harmless.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class Ends {
-    /** In the place of a transaction's number. */
+    /** A placeholder for a transaction number. */
     private static final long WHICHEVER_IS_OPEN = 0;
 
     private final MarkerSender sender;
@@ -29,18 +29,18 @@ final class Ends {
     private final LongSupplier leading;
     private final Map<String, End> ends = new ConcurrentHashMap<>();
 
-    /** One transaction's end, told by the coordinator of one term. */
+    /** The markers of one transaction, sent by the coordinator of one term. */
     private record End(long number, long term, CompletableFuture<Void> told) {
-        /** Whether the partitions need not be told of the other one, which is the same or was told already. */
+        /** Whether the other end needs no markers, because it is this one or was already sent. */
         boolean covers(End other) {
             return number == other.number && (term == other.term || told.isDone());
         }
     }
 
     /**
-     * Without any.
+     * Starts empty.
      *
-     * @param leading the term in which this replica leads; 0 when it does not
+     * @param leading the term in which this replica is the leader, or 0
      */
     Ends(MarkerSender sender, TopicView topics, LongSupplier leading) {
         this.sender = sender;
@@ -49,9 +49,9 @@ final class Ends {
     }
 
     /**
-     * Tells the partitions of a producer's transaction, whose outcome is committed, unless that is under way.
+     * Sends the markers for a transaction whose outcome is committed, unless they are already in flight.
      *
-     * @return completes when they all know; it may never do so once another coordinator has taken over
+     * @return a future that completes once all are written, which may be never if another coordinator takes over
      */
     CompletableFuture<Void> tell(TransactionalProducer producer) {
         long term = leading.getAsLong();
@@ -71,8 +71,8 @@ final class Ends {
     }
 
     /**
-     * Waits until all partitions know of the end of a producer's transaction, but not for long. Producers ask again and again while a partition is
-     * down, which leaves nothing behind here.
+     * Waits briefly for all of a transaction's markers. Producers retry constantly while a partition is down, so a wait must leave nothing
+     * behind.
      */
     CompletableFuture<Void> await(TransactionalProducer producer, long nanos) {
         return CompletableFuture.anyOf(
@@ -81,18 +81,18 @@ final class Ends {
                 .thenAccept(_ -> {});
     }
 
-    /** The producer as it is: a transaction that all partitions know the end of has ended, whether that is stored or not. */
+    /** The producer's effective state. A transaction whose markers are all written has ended, even if that is not stored yet. */
     TransactionalProducer seen(TransactionalProducer producer) {
         return isTold(producer) ? producer.ended() : producer;
     }
 
-    /** Whether all partitions know of the end. */
+    /** Whether all markers are written. */
     boolean isTold(TransactionalProducer producer) {
         End end = producer.isEnding() ? ends.get(producer.transactionalId()) : null;
         return end != null && end.number == producer.number() && end.told.isDone();
     }
 
-    /** Forgets the ends of transactions that are stored as ended, or were followed by others. */
+    /** Forgets transactions that are stored as complete, or have been superseded. */
     void forgetStored(TransactionsState state) {
         ends.entrySet()
                 .removeIf(each -> state.producer(each.getKey())
@@ -101,8 +101,8 @@ final class Ends {
     }
 
     /**
-     * Tells a partition, or nobody when its topic was deleted. A later topic of the name may have records of the transaction all the same, if the
-     * partition's leader has heard of it before this broker: what is open there is ended, and nothing is written where nothing is.
+     * Sends a partition's marker, unless its topic was deleted. A new topic with the same name may still have records from the transaction,
+     * if its leader learned of it before this broker did. There, the marker ends an open transaction, and is not written if there is none.
      */
     private CompletableFuture<Void> send(
             TransactionalProducer producer, TopicPartition partition, TopicMark topic, long term) {

@@ -16,26 +16,26 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Aborts transactions that hang: they are open in a partition which this broker leads, and no coordinator knows of them, as after the loss of a
- * majority of the replicas of {@code __transaction_state}. Readers of committed records would wait for ever.
+ * Aborts hanging transactions: those that are open in a partition that this broker leads, but unknown to every coordinator, for example
+ * after {@code __transaction_state} lost a majority of its replicas. They would block {@code read_committed} consumers forever.
  *
- * <p>Threading: for one thread.
+ * <p>Threading: single-threaded.
  */
 public final class HangingTransactions {
     private static final System.Logger LOG = System.getLogger(HangingTransactions.class.getName());
 
-    /** Longer than any coordinator takes to end what it knows of. */
+    /** Longer than any coordinator takes to end a transaction that it knows. */
     private static final Duration GRACE = Duration.ofMinutes(5);
 
-    /** A recovery of the cluster leaves hanging transactions behind, so those of earlier producers are asked about this soon. */
+    /** A cluster recovery leaves hanging transactions behind, so those of earlier producers are checked this soon. */
     static final Duration AFTER_RECOVERY = Duration.ofSeconds(5);
 
-    /** Asks the coordinators of transactions. */
+    /** Queries the transaction coordinators. */
     public interface Coordinators {
         /**
-         * The partitions that belong to open transactions of some producers; a producer without one has none, or is missing.
+         * The partitions in each producer's open transaction. A producer without one has no partitions, or is absent.
          *
-         * @return empty when not every coordinator has answered
+         * @return empty unless every coordinator responded
          */
         Optional<Map<Long, Set<TopicPartition>>> of(Set<Long> producers) throws InterruptedException;
     }
@@ -49,15 +49,18 @@ public final class HangingTransactions {
     private final LongSupplier nanos;
     private final Map<Open, Long> seen = new HashMap<>();
 
-    /** The transactions that no coordinator knew at the last look. One look is not enough: a transaction may have ended while the coordinators were asked. */
+    /**
+     * The transactions that no coordinator knew in the last check. One check is not enough, because a transaction may have ended during the
+     * query.
+     */
     private Set<Open> suspected = Set.of();
 
     /**
-     * Looks at the partitions here.
+     * Checks this broker's partitions.
      *
-     * @param longest the longest time that a coordinator lets a transaction be open
-     * @param isFromBeforeRecovery whether a producer id was given out before the cluster's last recovery
-     * @param nanos a steady clock
+     * @param longest the maximum transaction timeout
+     * @param isFromBeforeRecovery whether a producer ID was issued before the cluster's last recovery
+     * @param nanos a monotonic clock
      */
     public HangingTransactions(
             LocalPartitions hosted,
@@ -72,7 +75,7 @@ public final class HangingTransactions {
         this.nanos = nanos;
     }
 
-    /** Looks once. A transaction that hangs is aborted at the second look that finds it so. */
+    /** Runs one check. A transaction is aborted the second time that it is found hanging. */
     public void look() throws InterruptedException {
         Map<Open, Producer> old = findOld();
         if (old.isEmpty()) {
@@ -95,11 +98,11 @@ public final class HangingTransactions {
         suspected = unknown;
     }
 
-    /** The time counts from when this broker first saw the transaction as the leader, as clocks of clients may be wrong. */
+    /** The age counts from when this broker first saw the transaction as leader, because client clocks may be wrong. */
     private Map<Open, Producer> findOld() {
         Map<Open, Producer> open = new HashMap<>();
         hosted.all().forEach(hosting -> {
-            // The coordinator of a copied transaction is at the source.
+            // A mirrored transaction's coordinator is on the source cluster.
             if (hosting instanceof TopicLog partition
                     && partition.replica().isLeader()
                     && !partition.copy().isReadOnly()) {
@@ -135,7 +138,7 @@ public final class HangingTransactions {
         var _ = partition.get().endTransaction(marker);
     }
 
-    /** The marker ends whichever transaction is open, and asking the coordinators may have taken long. */
+    /** The marker ends whichever transaction is open, and the query may have taken a long time. */
     private static boolean isStillOpen(LocalPartition hosting, Open open) {
         return hosting instanceof TopicLog partition
                 && partition.openTransactions().stream()

@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
- * Decides the identity of a producer that starts, or goes on after an error. Earlier instances are refused from then on.
+ * Decides the ID and epoch of a producer that starts, or resumes after an error. Earlier instances are fenced from then on.
  *
- * <p>A producer that says what it is ({@code current}) may repeat its request: its former identity is remembered, and gets the same answer.
+ * <p>A producer that states its {@code current} identity may retry, because its previous identity is remembered and gets the same response.
  */
 final class Initialization {
     private static final short FIRST_EPOCH = 0;
@@ -28,10 +28,11 @@ final class Initialization {
     }
 
     /**
-     * Decides. The answer is empty when an open transaction is aborted first: then the request is to be made again.
+     * Decides the request. The response is empty if an open transaction must be aborted first, and the request must then be repeated.
      *
-     * @param freshId a new producer id, if there is one
-     * @param isFromBeforeRecovery whether a producer id must be replaced: partitions may know later epochs of it than this coordinator
+     * @param freshId a new producer ID, if one has been allocated
+     * @param isFromBeforeRecovery whether a producer ID must be replaced, because partitions may know later epochs of it than this
+     *     coordinator
      */
     static Step<Optional<ProducerIdentity>> decide(
             Optional<TransactionalProducer> stored,
@@ -92,7 +93,7 @@ final class Initialization {
         return Step.change(producer.begun(next.get(), before, request.timeout().toMillis(), now), next);
     }
 
-    /** The next epoch, or after the last one the first of a new id; empty when that is needed and not there. */
+    /** The next epoch or, once epochs are exhausted, the first of a new ID. Empty if a new ID is needed but was not supplied. */
     static Optional<ProducerIdentity> after(ProducerIdentity identity, OptionalLong freshId) {
         if (identity.epoch() < TransactionalProducer.LAST_EPOCH) {
             return Optional.of(new ProducerIdentity(identity.id(), (short) (identity.epoch() + 1)));

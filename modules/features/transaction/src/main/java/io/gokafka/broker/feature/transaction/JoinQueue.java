@@ -12,15 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Collects the partitions that ask to join a transaction while others of it are joining, and has them join together. Otherwise a producer that writes to a
- * hundred partitions would wait for a hundred changes, one after the other.
+ * Batches the partitions that are added to a transaction while an earlier addition is in flight. Otherwise a producer that writes to a
+ * hundred partitions would wait for a hundred consecutive writes.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 final class JoinQueue {
     private final Function<JoinTransaction, CompletableFuture<JoinTransaction.Result>> join;
 
-    /** Requests that wait, by producer. A producer is in it while a request of it is under way. */
+    /** The waiting requests, by producer. A producer has an entry while one of its requests is in flight. */
     private final Map<Producer, List<Waiting>> queues = new HashMap<>();
 
     private record Producer(String transactionalId, ProducerIdentity identity) {}
@@ -28,15 +28,15 @@ final class JoinQueue {
     private record Waiting(JoinTransaction request, CompletableFuture<JoinTransaction.Result> answer) {}
 
     /**
-     * An empty queue.
+     * Creates an empty queue.
      *
-     * @param join has partitions join
+     * @param join adds partitions to a transaction
      */
     JoinQueue(Function<JoinTransaction, CompletableFuture<JoinTransaction.Result>> join) {
         this.join = join;
     }
 
-    /** Has the partitions of a request join, alone or with others. */
+    /** Adds a request's partitions, possibly together with others. */
     CompletableFuture<JoinTransaction.Result> add(JoinTransaction request) {
         Producer producer = new Producer(request.transactionalId(), request.producer());
         Waiting waiting = new Waiting(request, new CompletableFuture<>());
@@ -59,7 +59,7 @@ final class JoinQueue {
             } else if (result.failures().isEmpty() || together.size() == 1) {
                 together.forEach(each -> each.answer.complete(result));
             } else {
-                together.forEach(this::runAlone); // one that is refused keeps all others from joining
+                together.forEach(this::runAlone); // one rejected partition would fail all the others
             }
             List<Waiting> next = next(producer);
             if (!next.isEmpty()) {

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Decides which partitions belong to a transaction, which begins with the first of them. */
+/** Decides which partitions belong to a transaction. Adding the first one begins it. */
 final class Joining {
-    /** A bound, as the whole list is stored again with each partition that joins. */
+    /** Limited, because the whole list is stored again with each addition. */
     static final int MAX_PARTITIONS = 10_000;
 
     private final TopicView topics;
@@ -61,7 +61,7 @@ final class Joining {
                         .ifPresentOrElse(
                                 topic -> more.put(partition, topic),
                                 () -> failures.put(
-                                        partition, unknown(partition.topic()))); // deleted since the first look
+                                        partition, unknown(partition.topic()))); // deleted since the first check
             }
         }
         if (producer.partitions().size() + more.size() > MAX_PARTITIONS) {
@@ -78,7 +78,7 @@ final class Joining {
         return Step.change(joined, new JoinTransaction.Result(joined.number(), Map.of()));
     }
 
-    /** The partitions of the request, and the partition of {@code __consumer_offsets} that has the offsets of its group. */
+    /** The request's partitions, plus the {@code __consumer_offsets} partition of its group. */
     private List<TopicPartition> partitions(JoinTransaction request) {
         List<TopicPartition> all = new ArrayList<>(request.partitions());
         request.group().ifPresent(group -> {
@@ -89,13 +89,13 @@ final class Joining {
         return all;
     }
 
-    /** Not when another topic has the name by now. */
+    /** False if the name now belongs to another topic. */
     private boolean isIn(TransactionalProducer producer, TopicPartition partition) {
         TopicMark joined = producer.partitions().get(partition);
         return joined != null && !topics.isGone(joined);
     }
 
-    /** The topic of a name. The coordinator before may have known a later one than this broker does yet: then it is that. */
+    /** The topic that a name refers to. If the previous coordinator recorded a newer one than this broker knows, that one wins. */
     private Optional<TopicMark> topic(TransactionalProducer producer, String name) {
         return producer.partitions().tailMap(new TopicPartition(name, 0)).entrySet().stream()
                 .limit(1)

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Asks all coordinators what they know of transactions. There is no result unless every coordinator has answered.
+ * Queries all coordinators about transactions. There is no result unless every one responds.
  *
- * <p>Threading: safe for use by several threads; blocks.
+ * <p>Threading: thread-safe; blocks.
  */
 public final class KnownTransactions implements HangingTransactions.Coordinators, TransactionOutcomes {
 
@@ -32,7 +32,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
     private final Supplier<ClusterImage> image;
     private final Peers peers;
 
-    /** Asks the brokers that lead partitions of {@code __transaction_state} by the metadata. */
+    /** Queries the brokers that lead partitions of {@code __transaction_state} according to the metadata. */
     public KnownTransactions(Supplier<ClusterImage> image, Peers peers) {
         this.image = image;
         this.peers = peers;
@@ -77,8 +77,8 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
     }
 
     /**
-     * A description lacks the number of the transaction, so a second request asks for the number. Numbers only grow, and the transaction
-     * in question had begun before the first request. So the description is of that transaction if the second answer has its number.
+     * A description lacks the transaction's number, so a second request fetches it. Numbers only increase, and the transaction in question
+     * began before the first request, so the description is of that transaction if the second response has its number.
      */
     private Fate fate(Listed listed, Transaction transaction, Set<TopicPartition> partitions)
             throws InterruptedException {
@@ -93,7 +93,7 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
         try {
             number = peers.ask(listed.coordinator(), verify, ONE_TRY).number();
         } catch (RequestException e) {
-            return Fate.OPEN; // as while a transaction is being ended; the other producers are still asked about
+            return Fate.OPEN; // for example while a transaction is ending; the other producers are still checked
         }
         if (number != transaction.number()) {
             return Fate.FORGOTTEN;
@@ -102,13 +102,13 @@ public final class KnownTransactions implements HangingTransactions.Coordinators
             case ONGOING, COMMITTING, ABORTING -> Fate.OPEN;
             case COMMITTED -> Fate.COMMITTED;
             case ABORTED -> Fate.ABORTED;
-            case EMPTY -> Fate.FORGOTTEN; // a new instance of the producer has begun
+            case EMPTY -> Fate.FORGOTTEN; // a new instance of the producer has started
         };
     }
 
     /**
-     * The partitions of commits that may be under way for an id that is not listed. A producer that has used its last epoch is listed with
-     * a new id and epoch 0 from its commit on, while the partitions know the former id.
+     * The partitions of commits that may be in progress under an unlisted ID. A producer that has exhausted its epochs is listed with a new
+     * ID and epoch 0 as soon as it commits, while the partitions still know the old ID.
      */
     private Set<TopicPartition> committingUnderFormerIds(CompleteListing listing) throws InterruptedException {
         Set<TopicPartition> partitions = new HashSet<>();

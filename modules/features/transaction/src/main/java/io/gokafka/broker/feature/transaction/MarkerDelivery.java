@@ -23,12 +23,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Writes the ends of transactions into the partitions that are led here, and has other brokers do so with theirs.
+ * Writes transaction markers to local partitions, and sends the rest to their leaders.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public final class MarkerDelivery implements MarkerSender.Carrier {
-    /** A broker that is there answers within two seconds, what partitions have not taken until then included. */
+    /** A live broker responds within two seconds, even if some of its partitions have not written their markers. */
     private static final Duration ONE_TRY = Duration.ofSeconds(3);
 
     private final BrokerId self;
@@ -37,7 +37,7 @@ public final class MarkerDelivery implements MarkerSender.Carrier {
     private final PartitionLeader.Leaders leaders;
     private final Peers peers;
 
-    /** Made once for a broker. */
+    /** Creates a broker's only instance. */
     public MarkerDelivery(
             BrokerId self,
             LocalPartitions hosted,
@@ -79,8 +79,8 @@ public final class MarkerDelivery implements MarkerSender.Carrier {
     }
 
     /**
-     * Writes one into a partition that this broker leads; {@link LocalPartition#endTransaction} says how it fails. Does not block: a partition whose
-     * producers are slowed down takes a marker when it is its turn, and the markers of others do not wait for that.
+     * Writes a marker to a partition that this broker leads. See {@link LocalPartition#endTransaction} for the errors. Does not block, so a
+     * marker that waits its turn in a throttled partition does not delay the others.
      */
     public CompletableFuture<Void> write(Marker marker) {
         return CompletableFuture.completedFuture(marker).thenComposeAsync(this::end, Thread::startVirtualThread);

@@ -17,50 +17,49 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells partitions that transactions have ended, again and again until each has taken it. What goes to one broker while requests to it are under way
- * shares the next one.
+ * Sends transaction markers, retrying until each partition has written its own. Markers that queue up for a broker are batched into the
+ * next request.
  *
- * <p>Threading: safe for use by several threads; {@link #send} does not block.
+ * <p>Threading: thread-safe; {@link #send} does not block.
  */
 public final class MarkerSender {
     private static final System.Logger LOG = System.getLogger(MarkerSender.class.getName());
 
-    /** A broker commits the markers of so many requests at a time; more wait, and go together. */
+    /** The maximum number of in-flight requests per broker. Further markers wait and are batched. */
     private static final int MAX_REQUESTS = 4;
 
     private static final int MAX_MARKERS = 2_000;
     private static final long FIRST_PAUSE_MILLIS = 10;
     private static final long MAX_PAUSE_MILLIS = 200;
 
-    /** After so many tries, which take half a minute or more, operators are told, and the pauses are longer. */
+    /** After this many attempts, which take at least half a minute, a warning is logged and the backoff increases. */
     private static final int LATE = 160;
 
     private static final long LATE_PAUSE_MILLIS = 1_000;
 
-    /** Carries markers to the partitions' leaders. */
+    /** Delivers markers to the partitions' leaders. */
     public interface Carrier {
-        /** Who leads a partition, as far as this broker knows. */
+        /** A partition's leader, as far as this broker knows. */
         Optional<BrokerId> leader(TopicPartition partition);
 
         /**
-         * Has a broker write markers; may block.
+         * Asks a broker to write markers. May block.
          *
-         * @return for each marker, in their order, when it is written; fails when it is not, or that is unknown
+         * @return a future for each marker, in order, which fails unless the marker is known to be written
          */
         List<CompletableFuture<Void>> write(BrokerId broker, List<Marker> markers) throws InterruptedException;
     }
 
-    /** Markers for one broker. What has failed before goes by itself: a request is answered when its last marker is written. */
+    /** The markers for one broker. Retries get their own lane, because a request only completes with its last marker. */
     private record Lane(BrokerId broker, boolean isTrouble) {}
 
     private final Carrier carrier;
     private final Map<Lane, Queue> queues = new ConcurrentHashMap<>();
     private final Set<TopicPartition> troubled = ConcurrentHashMap.newKeySet();
 
-    /** What a partition has not taken is tried again together: there may be a marker of each of thousands of producers. */
+    /** A partition's failed markers are retried together, since there may be one from each of thousands of producers. */
     private final Map<TopicPartition, List<Order>> pausing = new ConcurrentHashMap<>();
 
-    /** Makes one. */
     public MarkerSender(Carrier carrier) {
         this.carrier = carrier;
     }
@@ -68,9 +67,9 @@ public final class MarkerSender {
     /**
      * Sends a marker.
      *
-     * @param isWanted whether it still has to be sent; asked before each try
+     * @param isWanted whether it still needs to be sent; checked before each attempt
      * @param isGone whether the partition's topic was deleted
-     * @return completes when the partition has taken it or is gone; never when it is not wanted any more
+     * @return a future that completes once the partition has written it or is gone, and never if it is no longer wanted
      */
     CompletableFuture<Void> send(Marker marker, BooleanSupplier isWanted, BooleanSupplier isGone) {
         Order order = new Order(marker, isWanted, isGone, new CompletableFuture<>(), 0);
@@ -117,7 +116,7 @@ public final class MarkerSender {
         });
     }
 
-    /** Begins the pause of a partition; returns where to put what waits for its end. */
+    /** Starts a partition's backoff, and returns the list of markers that wait for it to end. */
     private List<Order> pause(Order first, String why) {
         TopicPartition partition = first.marker.partition();
         if (first.tries == LATE) {
@@ -147,7 +146,7 @@ public final class MarkerSender {
         retry(order, String.valueOf(fault.getMessage()));
     }
 
-    /** What waits for one broker. */
+    /** The markers waiting for one broker. */
     private final class Queue {
         private final BrokerId broker;
         private final ConcurrentLinkedQueue<Order> waiting = new ConcurrentLinkedQueue<>();
@@ -162,7 +161,7 @@ public final class MarkerSender {
             work();
         }
 
-        /** Has one more worker if there is something to do and may be one. */
+        /** Starts another worker if there is work and the limit allows it. */
         private void work() {
             int now = workers.get();
             while (now < MAX_REQUESTS && !waiting.isEmpty()) {
@@ -182,10 +181,10 @@ public final class MarkerSender {
             } finally {
                 workers.decrementAndGet();
             }
-            work(); // for what came after the last look
+            work(); // for markers that arrived after the last check
         }
 
-        /** Another broker may lead by now what has waited for one that does not answer. */
+        /** Markers that waited for an unresponsive broker may have a new leader by now. */
         private List<Order> take() {
             List<Order> batch = new ArrayList<>();
             for (Order next : drain()) {
@@ -200,7 +199,7 @@ public final class MarkerSender {
             return batch;
         }
 
-        /** One worker at a time: several that are answered at once would split what fits into one request. */
+        /** One worker at a time, because several that finish together would split what fits in one request. */
         private synchronized List<Order> drain() {
             List<Order> orders = new ArrayList<>();
             while (orders.size() < MAX_MARKERS && !waiting.isEmpty()) {

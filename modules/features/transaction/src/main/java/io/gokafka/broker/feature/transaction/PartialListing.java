@@ -6,7 +6,7 @@ import io.gokafka.broker.feature.contract.Shortlist;
 import java.util.Comparator;
 import java.util.List;
 
-/** The answer to a {@link ListTransactions} that asks for only some producers. Safe for use by several threads. */
+/** The response to a {@link ListTransactions} that asks for only some producers. Thread-safe. */
 final class PartialListing {
     private static final int PRODUCER_BYTES = 300;
 

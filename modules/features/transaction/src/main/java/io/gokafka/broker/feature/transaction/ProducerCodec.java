@@ -14,23 +14,24 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The bytes of a {@link TransactionalProducer}. Numbers are zigzag varints, texts UTF-8 behind their length in bytes, lists behind their count.
+ * Encodes a {@link TransactionalProducer}. Numbers are zigzag varints. Strings are UTF-8, prefixed with their length in bytes, and
+ * lists are prefixed with their count.
  *
  * <pre>
  * key     type (1), transactional id
  * value   version (1), id, epoch, previous: 0, or 1 and id and epoch, timeout, state, number, started, last use, partitions;
  *         null removes the producer
- * partitions   [topic, its id: two numbers, index of the metadata, [distance to the partition before, the first to 0]]
+ * partitions   [topic, its id: two numbers, metadata index, [delta from the previous partition, or from 0]]
  * state   0 empty, 1 ongoing, 2 committing, 3 aborting, 4 committed, 5 aborted
  * </pre>
  *
- * <p>A type or version that is not known is refused: a replica that skipped it would drift away from the others.
+ * <p>An unknown type or version is rejected, because a replica that skipped it would diverge.
  */
 final class ProducerCodec {
     private static final int PRODUCER = 1;
     private static final int VERSION = 1;
 
-    /** Their places are their numbers. */
+    /** A state is stored as its index in this list. */
     private static final List<TransactionState> STATES = List.of(
             TransactionState.EMPTY,
             TransactionState.ONGOING,
@@ -49,7 +50,7 @@ final class ProducerCodec {
         return new StateRecord(key(transactionalId), null);
     }
 
-    /** The transactional id in a key. */
+    /** The transactional ID in a key. */
     static String id(byte[] key) {
         ByteReader from = new ByteReader(key);
         int type = from.integer();

@@ -6,11 +6,11 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.text.Printable;
 import java.util.Optional;
 
-/** The errors for producers that ask for what they may not do. */
+/** The errors for invalid producer requests. */
 final class ProducerErrors {
     private ProducerErrors() {}
 
-    /** The producer of a request, which has to be the present one. */
+    /** The request's producer, which must be the current instance. */
     static TransactionalProducer requireCurrent(
             Optional<TransactionalProducer> stored, String transactionalId, ProducerIdentity asking) {
         TransactionalProducer producer = stored.filter(p -> p.identity().id() == asking.id())

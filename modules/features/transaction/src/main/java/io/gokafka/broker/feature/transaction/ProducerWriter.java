@@ -12,32 +12,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Turns the decisions about a transactional producer into records, and refuses new producers beyond the partition's limit.
+ * Turns decisions about a transactional producer into records, and rejects new producers beyond the partition's limit.
  *
- * <p>Partitions are told of an outcome only after the outcome is committed.
+ * <p>Markers are only sent after the outcome is committed.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  *
- * @param ends what is known of transactions beyond what is stored
- * @param maxIds the most producers of the partition
- * @param client who asks for the decisions
+ * @param ends the unstored state of transactions
+ * @param maxIds the maximum number of producers in the partition
+ * @param client the caller
  */
 record ProducerWriter(Decider<TransactionsState> decider, Ends ends, int maxIds, RequestContext client) {
-    /** The writer for a request that may add a transactional id. */
+    /** The writer for a request that may add a transactional ID. */
     ProducerWriter askedBy(RequestContext caller) {
         return new ProducerWriter(decider, ends, maxIds, caller);
     }
 
-    /** A decision about one producer, without side effects: it may be made more than once. */
+    /** A decision about one producer. It must have no side effects, because it may run more than once. */
     interface Rule<T> {
-        /** Decides; refuses by a {@link RequestException}. */
+        /** Decides, or rejects the request by throwing {@link RequestException}. */
         Step<T> decide(Optional<TransactionalProducer> producer, OptionalLong freshId);
     }
 
     /**
-     * Decides about a producer. A rule that asks for a new producer id runs again with the id.
+     * Makes a decision for a producer. A rule that asks for a new producer ID is run again with one.
      *
-     * @param newId gives a producer id that nobody has
+     * @param newId allocates an unused producer ID
      */
     <T> CompletableFuture<T> decide(String transactionalId, Rule<T> rule, Supplier<CompletableFuture<Long>> newId) {
         return decide(transactionalId, rule, newId, OptionalLong.empty());

@@ -6,9 +6,9 @@ import io.gokafka.api.request.JoinTransaction;
 import io.gokafka.api.request.RequestException;
 import java.time.Duration;
 
-/** Refuses requests that are malformed, whatever the state of their transaction. */
+/** Rejects malformed requests, regardless of the state of their transaction. */
 final class RequestChecks {
-    /** The longest transactional id, in characters: it is in the key of each record about it. */
+    /** The maximum length of a transactional ID in characters, since it is in the key of every record. */
     static final int MAX_ID_LENGTH = 4_000;
 
     private RequestChecks() {}

@@ -24,23 +24,22 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Coordinates the transactions of one partition of {@code __transaction_state}: the driver around the decisions of this package. It exists on every
- * replica of the partition, and works on the leader.
+ * Coordinates the transactions in one partition of {@code __transaction_state} by driving the decisions of this package. Every replica has
+ * one, but only the leader's is active.
  *
- * <p>Lifecycle: a new leader tells partitions of all ends that may not have reached them, and
- * gives open transactions their whole time once more.
+ * <p>Lifecycle: a new leader resends all markers that may be missing, and restarts the timeouts of open transactions.
  *
- * <p>Threading: safe for use by several threads; nothing blocks. Decisions about one producer follow one another.
+ * <p>Threading: thread-safe and non-blocking. Decisions for one producer are serialized.
  *
- * <p>Errors: every future fails with {@link RequestException} as the request's documentation says; all of them may fail with {@code NOT_COORDINATOR}
- * (another broker leads; nothing was done), and those that change something with {@code INDETERMINATE} as well (leadership was lost in between; every
- * request here may be made again). Before the answer {@code CONCURRENT_TRANSACTIONS}, it waits up to 100 ms for the end of the last transaction.
+ * <p>Errors: futures fail with {@link RequestException}, as documented on each request. Any may fail with {@code NOT_COORDINATOR} (another
+ * broker leads, and nothing was done), and a write also with {@code INDETERMINATE} if leadership was lost midway. Every request is safe to
+ * retry. Before failing with {@code CONCURRENT_TRANSACTIONS}, a request waits up to 100 ms for the previous transaction to end.
  */
 public final class TransactionCoordinator implements Coordinator {
     private static final CoordinatorErrors ERRORS = new CoordinatorErrors(
             "this broker is not the producer's transaction coordinator: look up the coordinator first");
 
-    /** How long a request waits for the end of the last transaction; clients try again. */
+    /** How long a request waits for the previous transaction to end. After that, clients retry. */
     private static final Duration TIMEOUT = Duration.ofMillis(100);
 
     private final StateOperations<TransactionsState> operations;
@@ -58,7 +57,7 @@ public final class TransactionCoordinator implements Coordinator {
     /**
      * Creates the coordinator of one partition.
      *
-     * @param leading the term in which this replica leads; 0 when it does not
+     * @param leading the term in which this replica is the leader, or 0
      */
     public TransactionCoordinator(
             StateOperations<TransactionsState> operations, TransactionServices services, LongSupplier leading) {
@@ -74,9 +73,9 @@ public final class TransactionCoordinator implements Coordinator {
     }
 
     /**
-     * Gives a producer its identity.
+     * Gives a producer its ID and epoch.
      *
-     * @param newId gives a producer id that nobody has
+     * @param newId allocates an unused producer ID
      */
     public CompletableFuture<InitProducer.Result> init(
             InitProducer.Transactional request, RequestContext caller, Supplier<CompletableFuture<Long>> newId) {
@@ -95,7 +94,7 @@ public final class TransactionCoordinator implements Coordinator {
         });
     }
 
-    /** Has partitions join a transaction, or asks whether they have. */
+    /** Adds partitions to a transaction, or verifies that they are in it. */
     public CompletableFuture<JoinTransaction.Result> join(JoinTransaction request) {
         return ERRORS.translate(() -> {
             RequestChecks.check(request);
@@ -115,7 +114,7 @@ public final class TransactionCoordinator implements Coordinator {
     /**
      * Ends a transaction.
      *
-     * @param newId gives a producer id that nobody has
+     * @param newId allocates an unused producer ID
      */
     public CompletableFuture<EndTransaction.Result> end(
             EndTransaction request, Supplier<CompletableFuture<Long>> newId) {
@@ -172,7 +171,9 @@ public final class TransactionCoordinator implements Coordinator {
                         "transactional ID '" + Printable.text(request.transactionalId()) + "' does not exist"))));
     }
 
-    /** Lists the producers of this partition; fails with {@code NOT_COORDINATOR} when another broker leads it, or this one is about to. */
+    /**
+     * Lists this partition's producers. Fails with {@code NOT_COORDINATOR} if another broker is the leader, or this one is not ready yet.
+     */
     public CompletableFuture<List<ListTransactions.Transaction>> list() {
         return ERRORS.translate(() -> operations.readConfirmed(state -> state.producers().stream()
                 .map(ends::seen)
@@ -182,10 +183,10 @@ public final class TransactionCoordinator implements Coordinator {
     }
 
     /**
-     * Tells partitions of ends that they may not know of, aborts transactions that have been open for too long, and forgets ids that are not used. Does
-     * nothing when this replica does not lead, or while the last tick is still at work.
+     * Resends markers that may be missing, aborts timed-out transactions and expires unused IDs. Does nothing on a follower, or while the
+     * previous tick is still running.
      *
-     * @return completes, never with a failure, when it is done
+     * @return a future that never fails
      */
     @Override
     public CompletableFuture<Void> tick() {
@@ -205,7 +206,7 @@ public final class TransactionCoordinator implements Coordinator {
                 List.copyOf(producer.partitions().keySet()));
     }
 
-    /** Makes a request again while the last transaction is being ended, for as long as {@link #TIMEOUT}. */
+    /** Retries a request for up to {@link #TIMEOUT} while the previous transaction is ending. */
     private <T> CompletableFuture<T> retryWhileBusy(String id, Supplier<CompletableFuture<T>> request) {
         return retryWhileBusy(id, request, clock.deadline(TIMEOUT));
     }

@@ -30,10 +30,10 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
- * The coordinators of transactions, and the delivery of their markers. What a partition itself knows of transactions is in the kernel: markers, open
- * transactions and the last stable offset.
+ * Transaction coordinators and marker delivery. A partition's own transaction state is in the kernel: markers, open transactions and the
+ * last stable offset.
  *
- * @param clocks gives the time of the coordinators
+ * @param clocks provides the coordinators' clock
  */
 public record TransactionFeature(Function<Kernel, CoordinatorClock> clocks) implements BrokerFeature {
     private static final Duration HANGING_INTERVAL = Duration.ofMinutes(1);
@@ -42,12 +42,12 @@ public record TransactionFeature(Function<Kernel, CoordinatorClock> clocks) impl
             "transactional IDs",
             "Have each application reuse its transactional.id, or lower transactional-id-expiration.");
 
-    /** With the broker's clock. */
+    /** Uses the broker's clock. */
     public TransactionFeature() {
         this(CoordinatorClock::of);
     }
 
-    /** With a clock that does not depend on the broker. */
+    /** Uses a clock that is independent of the broker. */
     public TransactionFeature(CoordinatorClock clock) {
         this(_ -> clock);
     }

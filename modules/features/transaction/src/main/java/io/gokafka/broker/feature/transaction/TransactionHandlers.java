@@ -32,12 +32,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** The handlers of transactions: they find the producer's coordinator and pass on. */
+/** Forwards each transaction request to the producer's coordinator. */
 final class TransactionHandlers {
-    /** A partition that cannot commit does not hold up the answer about the others for longer. */
+    /** The longest that a partition which cannot commit delays the response for the others. */
     private static final long MARKER_SECONDS = 2;
 
-    /** A client may know of a new topic before this broker does, and librdkafka aborts a transaction of which a part cannot join. */
+    /** A client may learn of a new topic before this broker does, and librdkafka aborts a transaction if any partition cannot be added. */
     private static final Duration TOPIC_KNOWN_WITHIN = Duration.ofSeconds(1);
 
     private final MetadataAccess metadata;
@@ -144,7 +144,7 @@ final class TransactionHandlers {
 
     private CompletableFuture<WriteMarkers.Result> write(WriteMarkers request, RequestContext context) {
         if (request.markers().stream().anyMatch(marker -> marker.number() != 0) && !leader.isBroker(context)) {
-            // A number that is too high would have all later markers of the producer taken for repetitions.
+            // Too high a number would make all of the producer's later markers look like duplicates.
             throw new RequestException(
                     ErrorCode.INVALID_REQUEST, "only a coordinator can specify a transaction number; omit it");
         }

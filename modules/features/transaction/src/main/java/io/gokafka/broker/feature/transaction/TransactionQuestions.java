@@ -21,9 +21,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Asks the coordinators of transactions, here or on other brokers. While there is no coordinator, it tries again for two seconds.
+ * Queries transaction coordinators on this or another broker, retrying for two seconds while there is none.
  *
- * <p>Threading: safe for use by several threads; does not block.
+ * <p>Threading: thread-safe and non-blocking.
  */
 public final class TransactionQuestions implements TransactionCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -34,7 +34,7 @@ public final class TransactionQuestions implements TransactionCheck {
     private final CoordinatorRuntime<TransactionCoordinator> coordinators;
     private final Peers peers;
 
-    /** Made once for a broker. */
+    /** Creates a broker's only instance. */
     public TransactionQuestions(BrokerId self, CoordinatorRuntime<TransactionCoordinator> coordinators, Peers peers) {
         this.self = self;
         this.coordinators = coordinators;
@@ -61,7 +61,7 @@ public final class TransactionQuestions implements TransactionCheck {
         if (failure == null) {
             return result.number();
         }
-        // The leader that asks has the partition, so the coordinator has not heard of it yet.
+        // The caller leads the partition, so the coordinator just has not learned of it yet.
         throw failure.code() == ErrorCode.UNKNOWN_PARTITION
                 ? new RequestException(
                         ErrorCode.UNAVAILABLE, "the coordinator does not know about " + partition + " yet; try again")
@@ -122,7 +122,7 @@ public final class TransactionQuestions implements TransactionCheck {
                 ONE_TRY);
     }
 
-    /** Whether the one that was asked is not the coordinator, or cannot be reached. */
+    /** Whether the queried broker is unreachable or is not the coordinator. */
     private static boolean isMisled(Throwable fault) {
         return CoordinatorErrors.cause(fault) instanceof RequestException refused
                 && switch (refused.code()) {

@@ -17,7 +17,7 @@ import io.gokafka.broker.security.access.FeatureRules;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The rights that the requests of transactions need: first on the transactional id, then on the topics and groups in the transaction. */
+/** The permissions that transaction requests need: first on the transactional ID, then on the transaction's topics and groups. */
 final class TransactionRules {
     private TransactionRules() {}
 
@@ -54,7 +54,7 @@ final class TransactionRules {
         return who.needs(Right.transaction(Operation.DESCRIBE, transactionalId));
     }
 
-    /** Partitions join together or not at all. */
+    /** Partitions are added atomically. */
     private static CompletableFuture<JoinTransaction.Result> join(JoinTransaction request, Caller who) {
         request.group().ifPresent(group -> who.needs(Right.group(Operation.READ, group)));
         Map<TopicPartition, Failure> refused = who.check(Operation.WRITE, request.partitions());

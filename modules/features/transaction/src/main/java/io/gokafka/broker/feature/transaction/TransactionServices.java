@@ -8,13 +8,13 @@ import io.gokafka.broker.coordinator.TopicView;
 import java.util.function.LongPredicate;
 
 /**
- * What coordinators of transactions need of their broker.
+ * What transaction coordinators need from their broker.
  *
- * @param settings how transactions are coordinated
+ * @param settings the broker's transaction settings
  * @param topics the cluster's topics
  * @param clock the time
- * @param markers tells partitions that transactions have ended
- * @param isFromBeforeRecovery whether a producer id was given out before the cluster's last recovery
+ * @param markers sends transaction markers
+ * @param isFromBeforeRecovery whether a producer ID was issued before the cluster's last recovery
  */
 public record TransactionServices(
         TransactionSettings settings,

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How transactions are coordinated.
+ * The broker's transaction settings.
  *
- * @param maxTimeout the longest time that a producer may ask for a transaction to be open
- * @param expiration after how long a transactional id that is not used is forgotten
- * @param maxIds the most transactional ids of one partition of {@code __transaction_state}
+ * @param maxTimeout the longest transaction timeout that a producer may request
+ * @param expiration how long an unused transactional ID is retained
+ * @param maxIds the maximum number of transactional IDs per partition of {@code __transaction_state}
  */
 public record TransactionSettings(Duration maxTimeout, Duration expiration, int maxIds) {
     private static final ConfigKey<Duration> MAX_TIMEOUT = ConfigKey.duration(

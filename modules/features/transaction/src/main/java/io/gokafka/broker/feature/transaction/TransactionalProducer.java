@@ -11,18 +11,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A producer with a transactional id, and its last transaction: all that is stored of it.
+ * The stored state of a transactional producer and its last transaction.
  *
- * @param transactionalId its name
- * @param identity what it is; while a transaction is being ended, what it goes on as
- * @param previous what it was before, while a request that names this may be a repetition: until it has begun a transaction, or another instance has
- *     taken over
- * @param timeoutMillis after how long an open transaction is aborted
- * @param state what its last transaction is doing
+ * @param transactionalId its transactional ID
+ * @param identity its ID and epoch; while a transaction is ending, those that it will continue with
+ * @param previous its previous identity, kept while a request with it may be a retry: until it begins a transaction or another instance
+ *     takes over
+ * @param timeoutMillis how long a transaction may stay open before it is aborted
+ * @param state the state of its last transaction
  * @param number the number of its last transaction; 0 before the first
- * @param started when that began, milliseconds since 1970
- * @param partitions what belongs to it, until it has ended; each with the topic that had the name then
- * @param lastUse when the producer did something last, milliseconds since 1970
+ * @param started when that transaction began, in epoch milliseconds
+ * @param partitions the transaction's partitions until it has ended, each with the topic that had the name when it was added
+ * @param lastUse when the producer was last active, in epoch milliseconds
  */
 public record TransactionalProducer(
         String transactionalId,
@@ -34,16 +34,16 @@ public record TransactionalProducer(
         long started,
         SortedMap<TopicPartition, TopicMark> partitions,
         long lastUse) {
-    /** The last epoch that a producer gets. One higher epoch is left, by which it can be refused. */
+    /** The last epoch that a producer gets, which leaves one more to fence it with. */
     static final short LAST_EPOCH = Short.MAX_VALUE - 1;
 
     public TransactionalProducer {
-        partitions = partitions.isEmpty() // as most are
+        partitions = partitions.isEmpty() // the common case
                 ? Collections.emptySortedMap()
                 : Collections.unmodifiableSortedMap(new TreeMap<>(partitions));
     }
 
-    /** Of an instance that begins, without a transaction. */
+    /** A newly started instance, without a transaction. */
     TransactionalProducer begun(
             ProducerIdentity as, Optional<ProducerIdentity> before, long newTimeoutMillis, long now) {
         return new TransactionalProducer(
@@ -58,11 +58,11 @@ public record TransactionalProducer(
                 now);
     }
 
-    /** With more partitions in its transaction, which begins if none is open. */
+    /** Adds partitions to the transaction, beginning one if none is open. */
     TransactionalProducer joined(Map<TopicPartition, TopicMark> more, long now) {
         boolean isOpen = state == TransactionState.ONGOING;
         SortedMap<TopicPartition, TopicMark> all = new TreeMap<>(partitions);
-        more.forEach((partition, topic) -> { // a topic that another has taken the name of is gone
+        more.forEach((partition, topic) -> { // a topic whose name was reused is gone
             all.entrySet()
                     .removeIf(e -> e.getKey().topic().equals(partition.topic())
                             && !e.getValue().id().equals(topic.id()));
@@ -80,7 +80,7 @@ public record TransactionalProducer(
                 now);
     }
 
-    /** With the outcome of its transaction decided. What belongs to no partition has ended at once. */
+    /** Decides the transaction's outcome. One without partitions completes immediately. */
     TransactionalProducer decided(boolean commits, ProducerIdentity next, Optional<ProducerIdentity> before, long now) {
         TransactionalProducer ending = new TransactionalProducer(
                 transactionalId,
@@ -95,7 +95,7 @@ public record TransactionalProducer(
         return partitions.isEmpty() ? ending.ended() : ending;
     }
 
-    /** Once all partitions know the outcome. */
+    /** Completes the transaction once all markers are written. */
     TransactionalProducer ended() {
         return new TransactionalProducer(
                 transactionalId,
@@ -109,7 +109,7 @@ public record TransactionalProducer(
                 lastUse);
     }
 
-    /** Whether the outcome is decided, and partitions are being told. */
+    /** Whether the outcome is decided and the markers are being written. */
     boolean isEnding() {
         return state == TransactionState.COMMITTING || state == TransactionState.ABORTING;
     }
@@ -119,14 +119,14 @@ public record TransactionalProducer(
         return state == TransactionState.ONGOING || isEnding();
     }
 
-    /** When its transaction began; -1 when none is open. */
+    /** When the open transaction began, or -1 if there is none. */
     long openSince() {
         return isOpen() ? started : -1;
     }
 
     /**
-     * The identity that markers have: the one with which the producer goes on. If that has a new id, markers have the old one, which the partitions
-     * know, with its last epoch: so records that are still on their way are refused.
+     * The identity for markers, which is the one that the producer continues with. If that has a new ID, markers carry the old one that the
+     * partitions know, with its last epoch, so that records still in flight are rejected.
      */
     ProducerIdentity inMarkers() {
         return previous.filter(before -> before.id() != identity.id())

@@ -16,36 +16,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactional producers of one partition of {@code __transaction_state}.
+ * The transactional producers in one partition of {@code __transaction_state}.
  *
- * <p>The image is a version (1), a count, and so many records as key and value, each behind its length: what a compacted log would hold.
- * {@code ProducerCodec} describes the records.
+ * <p>A snapshot holds what a compacted log would: a version (1), a record count, and each record's length-prefixed key and value. {@code
+ * ProducerCodec} describes the records.
  *
- * <p>Threading: one thread, as {@link ReplicatedState} says; what its methods return are views, to be used by that thread.
+ * <p>Threading: single-threaded, like every {@link ReplicatedState}. The methods return views, which must stay on that thread.
  */
 public final class TransactionsState implements BudgetedState {
-    /** The internal topic of which each partition has such a state. */
+    /** The internal topic that holds this state. */
     public static final String TOPIC = "__transaction_state";
 
     private static final int IMAGE_VERSION = 1;
 
-    /** The heap of a producer without its id and its partitions. */
+    /** A producer's heap size, excluding its ID and partitions. */
     private static final int PRODUCER_BYTES = 190;
 
-    /** The heap of one partition in a transaction. */
+    /** The heap size of one partition in a transaction. */
     private static final int PARTITION_BYTES = 130;
 
     private final StateBudget.Share memory;
     private final Map<String, TransactionalProducer> producers = new HashMap<>();
 
-    /** The producers that have a transaction which is open or being ended. */
+    /** The producers whose transaction is open or ending. */
     private final Map<String, TransactionalProducer> open = new HashMap<>();
 
     private long commits;
 
-    /**
-     * Without producers.
-     */
+    /** An empty state without a memory limit. */
     public TransactionsState() {
         this(StateBudget.unbounded());
     }
@@ -59,7 +57,7 @@ public final class TransactionsState implements BudgetedState {
         return memory;
     }
 
-    /** The bytes of heap that storing a producer would add. */
+    /** The heap growth from storing a producer, in bytes. */
     long growthBy(TransactionalProducer changed) {
         return bytesOf(changed) - bytesOf(producers.get(changed.transactionalId()));
     }
@@ -72,7 +70,7 @@ public final class TransactionsState implements BudgetedState {
                         + (long) PARTITION_BYTES * producer.partitions().size();
     }
 
-    /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the record. */
+    /** {@inheritDoc} Throws {@link IllegalStateException} if the record is unreadable. */
     @Override
     public void replay(Record record) {
         byte[] key = record.key();
@@ -99,7 +97,7 @@ public final class TransactionsState implements BudgetedState {
         return image.toBytes();
     }
 
-    /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the image. */
+    /** {@inheritDoc} Throws {@link IllegalStateException} if the snapshot is unreadable. */
     @Override
     public void restore(byte[] image) {
         memory.clear();
@@ -124,7 +122,7 @@ public final class TransactionsState implements BudgetedState {
         }
     }
 
-    /** The producer of a transactional id. */
+    /** The producer with a transactional ID. */
     public Optional<TransactionalProducer> producer(String transactionalId) {
         return Optional.ofNullable(producers.get(transactionalId));
     }
@@ -134,12 +132,12 @@ public final class TransactionsState implements BudgetedState {
         return Collections.unmodifiableCollection(producers.values());
     }
 
-    /** The producers that have a transaction which is open or being ended. */
+    /** The producers whose transaction is open or ending. */
     public Collection<TransactionalProducer> open() {
         return Collections.unmodifiableCollection(open.values());
     }
 
-    /** Rises with each decision to commit that this object replays. Not a part of the image. */
+    /** The number of commit decisions that this instance has replayed. Not part of the snapshot. */
     long commits() {
         return commits;
     }
@@ -151,7 +149,7 @@ public final class TransactionsState implements BudgetedState {
             open.remove(id);
             return;
         }
-        // The map keeps its first key, so the new value shares that text.
+        // The map keeps its original key, so the new value shares that string.
         TransactionalProducer producer = ProducerCodec.decode(
                 producer(id).map(TransactionalProducer::transactionalId).orElse(id), value);
         memory.add(id, growthBy(producer));

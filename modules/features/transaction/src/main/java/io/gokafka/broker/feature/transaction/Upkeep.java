@@ -17,20 +17,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * The periodic work of a transaction coordinator: sends the markers that partitions may have missed, aborts transactions that are open for too long, and
- * expires unused transactional ids.
+ * A transaction coordinator's periodic work: sends markers that partitions may have missed, aborts timed-out transactions and expires
+ * unused transactional IDs.
  *
- * <p>Threading: {@link #run} is for any thread; the fields that are not final belong to the state's thread.
+ * <p>Threading: any thread may call {@link #run}. Non-final fields are confined to the state's thread.
  */
 final class Upkeep {
     private static final System.Logger LOG = System.getLogger(Upkeep.class.getName());
 
-    /** How long after a transaction's end in all partitions that is stored, unless the producer's next transaction has stored it before. */
+    /** How long after its last marker a transaction is stored as complete, unless the producer's next transaction does that first. */
     private static final Duration STORED_AFTER = Duration.ofSeconds(1);
 
     private static final Duration EXPIRATION_CHECK = Duration.ofSeconds(30);
 
-    /** Many ids that expire together do not hold up requests. */
+    /** Keeps a mass expiration from delaying requests. */
     private static final int MAX_EXPIRED = 1_000;
 
     private final StateOperations<TransactionsState> operations;
@@ -43,7 +43,7 @@ final class Upkeep {
     private long term;
     private long nextExpirationCheck;
 
-    /** When a transaction is aborted, on the steady clock. */
+    /** When a transaction times out, on the monotonic clock. */
     private record Deadline(long number, long nanos) {}
 
     Upkeep(
@@ -61,7 +61,7 @@ final class Upkeep {
         this.nextExpirationCheck = clock.nanos().getAsLong();
     }
 
-    /** Does it once; completes, never with a failure, when it is done. */
+    /** Runs once. The returned future never fails. */
     CompletableFuture<Void> run() {
         return task.run();
     }
@@ -74,15 +74,15 @@ final class Upkeep {
                         .toArray(CompletableFuture<?>[]::new)));
     }
 
-    /** The state machine and the replica have logged any failure that is a defect or a storage fault. */
+    /** The state machine and the replica have already logged any bug or storage failure. */
     private static void report(Throwable cause) {
         LOG.log(Level.DEBUG, "Transaction maintenance failed and will be retried: {0}", cause.toString());
     }
 
     /**
-     * A change of a producer that nobody has changed since it was looked at.
+     * A change that only applies if the producer is unchanged since it was read.
      *
-     * @param becomes what it becomes; empty: it is forgotten
+     * @param becomes its new state, or empty to remove it
      */
     private record Change(TransactionalProducer producer, Optional<TransactionalProducer> becomes) {
         Decision<Boolean> decide(TransactionsState now) {
@@ -98,7 +98,7 @@ final class Upkeep {
         }
     }
 
-    /** On the state's thread. */
+    /** Call on the state's thread. */
     private List<Change> look(TransactionsState state) {
         if (term != leading.getAsLong()) {
             term = leading.getAsLong();

@@ -1,18 +1,19 @@
 /**
- * Transactions of producers over several partitions: who coordinates them, and what partitions ask and are told.
+ * Transactions across partitions: their coordinators, verification and markers.
  *
- * <p>The leader of a partition of {@code __transaction_state} runs a {@link io.gokafka.broker.feature.transaction.TransactionCoordinator}, where every request
- * begins:
+ * <p>Every request starts at the {@link io.gokafka.broker.feature.transaction.TransactionCoordinator} on the leader of a {@code
+ * __transaction_state} partition.
  *
  * <ul>
- *   <li>{@code Initialization}, {@code Joining}, {@code Ending} decide what a producer may do, as functions of what is stored of it
- *       ({@link io.gokafka.broker.feature.transaction.TransactionalProducer})
- *   <li>{@code ProducerWriter} stores what was decided, and answers
- *   <li>{@code Ends} and {@link io.gokafka.broker.feature.transaction.MarkerSender} tell partitions how a transaction has ended, until each has taken it
- *   <li>{@code Upkeep} does what nobody asks for: it goes on with the ends of the coordinator before, aborts what is open for too long, forgets ids
+ *   <li>{@code Initialization}, {@code Joining} and {@code Ending} decide what a producer may do, as functions of its stored state ({@link
+ *       io.gokafka.broker.feature.transaction.TransactionalProducer})
+ *   <li>{@code ProducerWriter} stores the decision and responds
+ *   <li>{@code Ends} and {@link io.gokafka.broker.feature.transaction.MarkerSender} send the markers until each partition has written its
+ *       own
+ *   <li>{@code Upkeep} does the background work: it finishes the previous coordinator's transactions, aborts timed-out ones and expires IDs
  * </ul>
  *
- * <p>Partitions and groups ask by {@link io.gokafka.broker.partition.write.TransactionCheck} whether they belong to a transaction.
+ * <p>Partitions and groups verify that they are part of a transaction through {@link io.gokafka.broker.partition.write.TransactionCheck}.
  */
 @NullMarked
 package io.gokafka.broker.feature.transaction;

@@ -10,19 +10,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The {@code uniform} assignor: divides the partitions of topics among the members that want them.
+ * The {@code uniform} assignor, which spreads partitions over the members that subscribe to their topics.
  *
  * <ul>
- *   <li>Each partition of a topic that anybody wants goes to exactly one member that wants it.
- *   <li>Balanced: no chain of moves could make the loads of two members more equal; with the same topics for all, loads
- *       differ by one at most.
- *   <li>Sticky: what a member has it keeps, unless the balance needs it.
- *   <li>Deterministic: a function of its arguments.
+ *   <li>Complete: each partition of a subscribed topic goes to exactly one of its subscribers.
+ *   <li>Balanced: no chain of moves could make two members' loads more equal. With identical subscriptions, loads differ by at most one.
+ *   <li>Sticky: members keep their partitions unless balance requires a move.
+ *   <li>Deterministic: the result depends only on the arguments.
  * </ul>
  *
- * <p>Three steps: keep what is still valid; give each free partition to the member with the least, those of the least
- * wanted topics first; then even out along shortest chains ({@link LoadBalancer}). The idea of a sticky, balanced
- * assignment is that of KIP-54.
+ * <p>It keeps what is still valid, gives each free partition to the least loaded member, starting with the topics that have the fewest
+ * subscribers, and then evens out the loads along shortest chains ({@link LoadBalancer}). Sticky, balanced assignment comes from KIP-54.
  */
 public final class Assignor {
     private Assignor() {}
@@ -30,10 +28,10 @@ public final class Assignor {
     /**
      * Computes an assignment.
      *
-     * @param wanted the topics of each member
-     * @param partitionCounts the topics that exist; others are nobody's
-     * @param previous the last assignment; may name members and partitions that are gone
-     * @return the partitions of each member, with an empty set for one that gets none
+     * @param wanted each member's subscribed topics
+     * @param partitionCounts the topics that exist; others are ignored
+     * @param previous the last assignment, which may include members and partitions that are gone
+     * @return each member's partitions, which may be an empty set
      */
     public static SortedMap<String, SortedSet<TopicPartition>> assign(
             Map<String, ? extends Set<String>> wanted,
@@ -54,7 +52,7 @@ public final class Assignor {
         return loads.result();
     }
 
-    /** Topics that exist and that someone wants, with those who do. */
+    /** The subscribers of each existing topic that has any. */
     private static SortedMap<String, SortedSet<String>> subscribers(
             Map<String, ? extends Set<String>> wanted, Map<String, Integer> partitionCounts) {
         SortedMap<String, SortedSet<String>> byTopic = new TreeMap<>();

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** The ways to divide partitions among members, and which of them a group uses. */
+/** The server-side assignors, and the choice between them. */
 public final class Assignors {
     public static final String UNIFORM = "uniform";
     public static final String RANGE = "range";
@@ -20,14 +20,14 @@ public final class Assignors {
         return name.equals(UNIFORM) || name.equals(RANGE);
     }
 
-    /** The one that most members ask for; uniform when they do not care or do not agree. */
+    /** The assignor that most members request, or uniform if they have no preference or are tied. */
     public static String preferredBy(Collection<Member> members) {
         long range = members.stream().filter(m -> wants(m, RANGE)).count();
         long uniform = members.stream().filter(m -> wants(m, UNIFORM)).count();
         return range > uniform ? RANGE : UNIFORM;
     }
 
-    /** Divides the partitions of topics among members with the assignor that these prefer. */
+    /** Computes an assignment with the members' preferred assignor. */
     public static SortedMap<String, SortedSet<TopicPartition>> assign(
             Map<String, Member> members,
             Map<String, ? extends Set<String>> wanted,

@@ -12,20 +12,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evens out loads. A member can pass a partition on to any other that wants its topic, so a chain leads from one member
- * to another by way of topics that the one has and the next wants. While a chain leads from a member to one that has
- * two partitions less, each link of the shortest such chain passes one partition on: the first has one less, the last
- * one more, the others as many as before. When there is no such chain, the assignment is as even as it can be: this is
- * load balancing with unit jobs and restricted machines, where augmenting paths are known to reach the optimum (Harvey
- * et al., "Semi-matchings for bipartite graphs and load balancing", 2006).
+ * Evens out the members' loads. A member can pass a partition to any other subscriber of its topic, and such moves form chains. As long as
+ * a chain leads from a member to one with at least two fewer partitions, every link of the shortest such chain passes on one partition. The
+ * first member loses one, the last gains one, and the others are unchanged. When no such chain remains, the assignment is optimal: this is
+ * load balancing with unit jobs and restricted machines, which augmenting paths solve (Harvey et al., "Semi-matchings for bipartite graphs
+ * and load balancing", 2006).
  *
- * <p>Cost: one breadth-first search a chain and one, shared, for all members from which no chain leads. Not
- * thread-safe.
+ * <p>Cost: one breadth-first search per chain, plus one shared by all members without a chain. Not thread-safe.
  */
 public final class LoadBalancer {
     private final Loads loads;
 
-    /** Members from which no chain leads anywhere better; neither will one through them. */
+    /** Members from which no chain improves the balance, so no chain through them will either. */
     private final Set<String> settled = new HashSet<>();
 
     public LoadBalancer(Loads loads) {
@@ -65,7 +63,7 @@ public final class LoadBalancer {
         settled.addAll(seenMembers);
     }
 
-    /** Links over topics and to members that the search has not met yet, those to the lightest members first. */
+    /** The links to unvisited members through unvisited topics, least loaded member first. */
     private List<Link> linksFrom(String member, Set<String> seenTopics, Set<String> seenMembers) {
         return loads.topicsOf(member).stream()
                 .filter(seenTopics::add)
@@ -77,13 +75,13 @@ public final class LoadBalancer {
                 .toList();
     }
 
-    /** From the end backwards, so that each member has its partition still when it passes one on. */
+    /** Works backward from the end, so that each member still has the partition that it passes on. */
     private void shift(Link last, Map<String, Link> links) {
         for (@Nullable Link link = last; link != null; link = links.get(link.from())) {
             loads.move(link.from(), link.to(), link.topic());
         }
     }
 
-    /** A partition of the topic can go from one to the other. */
+    /** A possible move of one of the topic's partitions between two members. */
     private record Link(String from, String to, String topic) {}
 }

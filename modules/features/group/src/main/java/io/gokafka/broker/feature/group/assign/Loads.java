@@ -14,15 +14,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** An assignment in the making: who wants which topic and has which partitions by now. Not thread-safe. */
+/** An assignment under construction: each member's subscription and its partitions so far. Not thread-safe. */
 public final class Loads {
     private final SortedMap<String, SortedSet<String>> subscribers;
     private final Map<String, Integer> sizes = new HashMap<>();
 
-    /** By member, by topic. */
+    /** Keyed by member, then topic. */
     private final SortedMap<String, SortedMap<String, NavigableSet<TopicPartition>>> held = new TreeMap<>();
 
-    /** What members had before: moving it has a price. */
+    /** Partitions that are still with their previous owner, and are therefore costly to move. */
     private final Set<TopicPartition> sticky = new HashSet<>();
 
     public Loads(SortedMap<String, SortedSet<String>> subscribers, Set<String> members) {
@@ -53,7 +53,7 @@ public final class Loads {
         return sizes.getOrDefault(member, 0);
     }
 
-    /** The least that any member has. */
+    /** The lowest load of any member. */
     public int smallest() {
         return sizes.values().stream().mapToInt(Integer::intValue).min().orElse(0);
     }
@@ -67,7 +67,7 @@ public final class Loads {
         return Collections.min(subscribers(topic), Comparator.comparingInt(this::size));
     }
 
-    /** Gives a member what it had before. */
+    /** Leaves a partition with its previous owner. */
     public void keep(String member, TopicPartition partition) {
         sticky.add(partition);
         give(member, partition);
@@ -78,7 +78,7 @@ public final class Loads {
         sizes.merge(member, 1, Integer::sum);
     }
 
-    /** Moves a partition of the topic, one that was free before if there is such. */
+    /** Moves one of the topic's partitions, preferring one that had no previous owner. */
     public void move(String from, String to, String topic) {
         NavigableSet<TopicPartition> partitions = of(from).getOrDefault(topic, new TreeSet<>());
         TopicPartition moved =

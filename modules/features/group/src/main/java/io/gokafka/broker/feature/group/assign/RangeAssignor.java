@@ -12,15 +12,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * The {@code range} assignor: gives each member that wants a topic a contiguous range of its partitions.
+ * The {@code range} assignor, which gives each subscriber of a topic a contiguous range of its partitions.
  *
  * <ul>
- *   <li>Fair within a topic: ranges differ by one partition at most, the longer ones come first.
- *   <li>Co-partitioned: the members have the same order in all topics, so with the same partition counts and the same
- *       members, partition n of each topic goes to the same member.
- *   <li>Sticky where it can be: static members come first, in the order of their instance ids, so that one that comes
- *       back gets what it had; then the others in the order of what they had, new ones last.
- *   <li>Deterministic: a function of its arguments.
+ *   <li>Fair within a topic: ranges differ by at most one partition, and the longer ones come first.
+ *   <li>Co-partitioned: members are in the same order for all topics, so with equal partition counts and subscribers, partition n of every
+ *       topic goes to the same member.
+ *   <li>Sticky where possible: static members come first, ordered by instance ID, so that a returning one gets its partitions back. The
+ *       others follow in the order of their previous partitions, and new members come last.
+ *   <li>Deterministic: the result depends only on the arguments.
  * </ul>
  */
 public final class RangeAssignor {
@@ -29,11 +29,11 @@ public final class RangeAssignor {
     /**
      * Computes an assignment.
      *
-     * @param wanted the topics of each member
-     * @param instances the instance ids of the static members
-     * @param partitionCounts the topics that exist; others are nobody's
-     * @param previous the last assignment; may name members and partitions that are gone
-     * @return the partitions of each member, with an empty set for one that gets none
+     * @param wanted each member's subscribed topics
+     * @param instances the instance IDs of the static members
+     * @param partitionCounts the topics that exist; others are ignored
+     * @param previous the last assignment, which may include members and partitions that are gone
+     * @return each member's partitions, which may be an empty set
      */
     public static SortedMap<String, SortedSet<TopicPartition>> assign(
             Map<String, ? extends Set<String>> wanted,

@@ -1,6 +1,4 @@
-/**
- * Who reads what: assignors, as functions over values.
- */
+/** Partition assignors, as pure functions. */
 @NullMarked
 package io.gokafka.broker.feature.group.assign;
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Signs of life of members, and their leaving. For the thread of the groups' state. */
+/** Handles the heartbeats and departures of classic members. Confined to the state's thread. */
 final class Attendance {
     private final LiveGroup group;
     private final Roster roster;
@@ -28,7 +28,7 @@ final class Attendance {
         return new ClassicHeartbeat.Result();
     }
 
-    /** Refuses a commit by somebody who is no member of this generation; see {@link LiveGroup#checkCommit}. */
+    /** Rejects a commit from outside the current generation; see {@link LiveGroup#checkCommit}. */
     void checkCommit(Optional<CommitOffsets.Member> by, boolean inTransaction) {
         int generation = by.map(CommitOffsets.Member::epoch).orElse(-1);
         if (roster.isEmpty() && generation < 0) {
@@ -37,7 +37,7 @@ final class Attendance {
         CommitOffsets.Member claimed = by.orElseThrow(() -> ClassicGroupErrors.hasMembers(group.name()));
         LiveMember member = present(claimed.id(), claimed.instanceId(), generation);
         if (group.phase() instanceof Phase.Completing && !inTransaction) {
-            // It is a member, but has not got its assignment: it cannot know what to commit.
+            // The member has not received its assignment, so it cannot know what to commit.
             throw ClassicGroupErrors.rebalancing(group.name());
         }
         member.renewSession(group.rules().times());
@@ -53,7 +53,7 @@ final class Attendance {
         return new LeaveGroup.Result(failures);
     }
 
-    /** Those who are left join again; those who were told an id and have gone are no longer waited for. */
+    /** Makes the remaining members rejoin, and stops waiting for pending member IDs that have left. */
     void afterRemoval(boolean ofMembers, String why) {
         if (ofMembers) {
             group.rebalance(why);
@@ -74,7 +74,7 @@ final class Attendance {
         }
     }
 
-    /** An operator that removes a static member knows its name only. */
+    /** An operator who removes a static member only knows its instance ID. */
     private LiveMember leaver(LeaveGroup.Member leaving) {
         if (leaving.id().isEmpty() && leaving.instanceId().isPresent()) {
             return roster.named(leaving.instanceId().get())

@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What people are told of a classic group. Pure. */
+/** Builds the description of a classic group. Pure. */
 public final class ClassicDescription {
     private static final byte[] NOTHING = {};
 
     private ClassicDescription() {}
 
-    /** Describes a group. What members want and have is only said while it is stable, as in Kafka: else it is about to change. */
+    /**
+     * Describes a group. As in Kafka, subscriptions and assignments are included only while it is stable, since they are otherwise about to
+     * change.
+     */
     public static DescribeGroup.Result of(String name, GroupState state, ClassicGeneration generation) {
         boolean stable = state == GroupState.STABLE;
         String protocol = stable ? generation.protocol().orElse("") : "";

@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A complete generation of a classic group, as it is stored.
+ * A completed generation of a classic group, as it is stored.
  *
- * @param number counts the rebalances
- * @param protocolType what the members are to each other, as {@code consumer}
+ * @param number the generation ID, which counts rebalances
+ * @param protocolType the kind of group, such as {@code consumer}
  * @param protocol the chosen protocol; empty without members
- * @param leader id of the member that assigned; empty without members
- * @param emptySince when the last member left, milliseconds since 1970; 0 with members
- * @param members the members by their ids
+ * @param leader the ID of the member that computed the assignment; empty without members
+ * @param emptySince when the last member left, in epoch milliseconds; 0 while there are members
+ * @param members the members by ID
  */
 public record ClassicGeneration(
         int number,

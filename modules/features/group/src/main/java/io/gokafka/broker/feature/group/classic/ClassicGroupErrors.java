@@ -3,7 +3,7 @@ package io.gokafka.broker.feature.group.classic;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 
-/** Why members of classic groups are refused. */
+/** The errors that classic groups return to their members. */
 final class ClassicGroupErrors {
     private ClassicGroupErrors() {}
 

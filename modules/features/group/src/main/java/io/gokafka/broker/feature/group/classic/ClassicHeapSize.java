@@ -5,7 +5,7 @@ import io.gokafka.api.request.SyncGroup;
 import java.util.List;
 import java.util.Optional;
 
-/** Estimates the bytes of heap that classic groups take. A character counts as two bytes. */
+/** Estimates the heap size of classic groups in bytes, counting two bytes per character. */
 public final class ClassicHeapSize {
     private static final int GENERATION = 250;
     private static final int LIVE_GROUP = 600;
@@ -33,7 +33,7 @@ public final class ClassicHeapSize {
         return bytes;
     }
 
-    /** What a leader holds beside the stored generation. */
+    /** What a leader holds in addition to the stored generation. */
     static long of(LiveGroup group) {
         long bytes =
                 LIVE_GROUP + 2L * (group.name().length() + group.protocolType().length());
@@ -56,7 +56,9 @@ public final class ClassicHeapSize {
                 + member.assignment().length;
     }
 
-    /** What a join adds. A stored member that joins again gets a margin, because its subscription lists the partitions that it has by now. */
+    /**
+     * The growth from a join. A stored member that rejoins gets a margin, because its subscription now lists the partitions that it owns.
+     */
     public static long growthBy(JoinGroup join, Optional<ClassicGeneration> stored) {
         return of(join.protocols())
                 - stored.map(generation -> generation.members().get(join.memberId()))
@@ -64,7 +66,7 @@ public final class ClassicHeapSize {
                         .orElse(0L);
     }
 
-    /** By how much the assignments of a sync exceed the whole stored generation. */
+    /** How far the assignments in a sync exceed the size of the entire stored generation. */
     public static long growthBy(SyncGroup sync, Optional<ClassicGeneration> stored) {
         long assigned = sync.assignments().values().stream()
                 .mapToLong(bytes -> bytes.length)

@@ -6,26 +6,26 @@ import io.gokafka.api.request.RequestException;
 import java.util.Map;
 import java.util.Optional;
 
-/** How large classic groups and their members may be: a generation is stored as one record, which has to fit into a batch. */
+/** Size limits for classic groups and their members. A generation is stored as one record, which must fit in a batch. */
 public final class ClassicLimits {
-    /** The most bytes of a stored generation. */
+    /** The maximum size of a stored generation, in bytes. */
     static final int MAX_GENERATION = 900_000;
 
-    /** The most protocols of a member; clients have two or three. */
+    /** The maximum number of protocols per member. Clients have two or three. */
     static final int MAX_PROTOCOLS = 50;
 
     /** The longest name that Kafka's protocol can carry, in characters; a generation may have less room. */
     private static final int MAX_NAME = Short.MAX_VALUE;
 
-    /** An upper bound of the lengths and times of one member, and of the group. */
+    /** An upper bound on the size of the lengths and times of one member, or of the group. */
     private static final int OVERHEAD = 64;
 
-    /** An upper bound of what a character takes that is not one of ASCII's. */
+    /** An upper bound on the size of a non-ASCII character. */
     private static final int CHARACTER = 3;
 
     private ClassicLimits() {}
 
-    /** Checks what does not depend on the group; throws {@link RequestException} that says what is allowed. */
+    /** Runs the checks that do not depend on the group. Throws a {@link RequestException} that says what is allowed. */
     public static void check(JoinGroup request) {
         checkName("protocol type", request.protocolType());
         if (request.protocols().size() > MAX_PROTOCOLS) {
@@ -52,12 +52,12 @@ public final class ClassicLimits {
         }
     }
 
-    // Half a surrogate pair would be stored as another character.
+    // An unpaired surrogate would be stored as a replacement character.
     private static boolean isHalf(int codePoint) {
         return Character.getType(codePoint) == Character.SURROGATE;
     }
 
-    /** An upper bound of the bytes of a generation. */
+    /** An upper bound on a generation's size in bytes. */
     static long bytes(ClassicGeneration generation) {
         long bytes =
                 OVERHEAD + text(generation.protocolType()) + text(generation.protocol()) + text(generation.leader());
@@ -67,7 +67,7 @@ public final class ClassicLimits {
         return bytes;
     }
 
-    /** An upper bound of the bytes of a member. */
+    /** An upper bound on a member's size in bytes. */
     static long bytes(String id, ClassicMember member) {
         long bytes = OVERHEAD
                 + text(id)

@@ -9,13 +9,13 @@ import java.util.Optional;
 /**
  * A member of a classic group.
  *
- * @param instanceId its name when it is static (KIP-345)
- * @param clientId what it calls itself, for people
- * @param remote its address, for people
- * @param sessionTimeout without a sign of life for so long it is removed
- * @param rebalanceTimeout how long the others wait for it in a rebalance
- * @param protocols what it can do, best first
- * @param assignment what it was assigned; empty when nothing was
+ * @param instanceId the instance ID of a static member (KIP-345)
+ * @param clientId its client ID, for display
+ * @param remote its address, for display
+ * @param sessionTimeout how long it may be silent before it is removed
+ * @param rebalanceTimeout how long a rebalance waits for it
+ * @param protocols the protocols that it supports, in order of preference
+ * @param assignment its assignment; empty if it has none
  */
 public record ClassicMember(
         Optional<String> instanceId,
@@ -31,7 +31,7 @@ public record ClassicMember(
         protocols = List.copyOf(protocols);
     }
 
-    /** What it wants, for a protocol; empty when it does not know it. Not copied, do not change it. */
+    /** The member's metadata for a protocol; empty if it does not support it. The array is shared and must not be modified. */
     public byte[] metadata(String protocol) {
         return protocols.stream()
                 .filter(p -> p.name().equals(protocol))
@@ -44,7 +44,7 @@ public record ClassicMember(
         return new ClassicMember(instanceId, clientId, remote, sessionTimeout, rebalanceTimeout, protocols, assigned);
     }
 
-    /** Whether it can do the same, in the same order of preference and with the same wishes. */
+    /** Whether the member has the same protocols, in the same order and with the same metadata. */
     boolean canTheSame(List<JoinGroup.Protocol> others) {
         if (protocols.size() != others.size()) {
             return false;

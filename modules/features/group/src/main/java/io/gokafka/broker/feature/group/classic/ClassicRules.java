@@ -4,25 +4,25 @@ import io.gokafka.broker.feature.group.timeout.MemberTimeouts;
 import java.util.function.Supplier;
 
 /**
- * What all classic groups of a coordinator have in common.
+ * What all classic groups of a coordinator share.
  *
- * @param settings what an operator has set
- * @param maxMembers the most members of one group
+ * @param settings the operator's settings
+ * @param maxMembers the maximum number of members per group
  * @param times the clocks
  * @param timeouts logs and counts the members that time out
- * @param uniqueness makes what tells the ids of members apart; never twice the same
+ * @param uniqueness supplies the unique part of member IDs, and never repeats
  */
 public record ClassicRules(
         ClassicSettings settings, int maxMembers, Times times, MemberTimeouts timeouts, Supplier<String> uniqueness) {
-    /** An id is checked like a group's name wherever it comes back: no more than 249 printable characters. */
+    /** Member IDs are validated like group names when clients send them back: at most 249 printable characters. */
     private static final int MAX_PREFIX = 200;
 
-    /** A new id, which begins with something that people know. */
+    /** A new member ID with a recognizable prefix. */
     String newMemberId(String prefix) {
         return newMemberId(prefix, uniqueness.get());
     }
 
-    /** The same, with what tells it apart. */
+    /** A new member ID with the given unique part. */
     public static String newMemberId(String prefix, String unique) {
         StringBuilder id = new StringBuilder();
         prefix.codePoints()

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How classic groups are coordinated; the names and defaults are Kafka's.
+ * The broker's settings for classic groups, with Kafka's names and defaults.
  *
- * @param minSessionTimeout the shortest session timeout that a member may ask for
+ * @param minSessionTimeout the shortest session timeout that a member may request
  * @param maxSessionTimeout the longest one
- * @param initialRebalanceDelay how long a group without members waits for more of them to join
+ * @param initialRebalanceDelay how long an empty group waits for more members after the first joins
  */
 public record ClassicSettings(Duration minSessionTimeout, Duration maxSessionTimeout, Duration initialRebalanceDelay) {
     private static final ConfigKey<Duration> MIN_SESSION_TIMEOUT = ConfigKey.duration(
@@ -49,7 +49,7 @@ public record ClassicSettings(Duration minSessionTimeout, Duration maxSessionTim
     /**
      * Reads the settings.
      *
-     * @throws ConfigException when a value is not allowed
+     * @throws ConfigException if a value is invalid
      */
     public static ClassicSettings from(Settings settings) {
         Duration min = settings.get(MIN_SESSION_TIMEOUT);

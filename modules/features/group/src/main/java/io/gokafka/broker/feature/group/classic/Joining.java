@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A member joins a group, or joins again. What is refused throws {@link RequestException}. For the thread of the groups' state. */
+/** Handles one join or rejoin, and rejects it by throwing {@link RequestException}. Confined to the state's thread. */
 final class Joining {
     private static final int MAX_LABEL = 256;
     private static final Duration MAX_REBALANCE_TIMEOUT = Duration.ofMillis(Integer.MAX_VALUE);
@@ -69,7 +69,7 @@ final class Joining {
         boolean same = member.about().canTheSame(request.protocols());
         return switch (group.phase()) {
             case Phase.Empty e -> throw ClassicGroupErrors.unknownMember(group.name(), member.id);
-            // It has perhaps not got the answer; the generation is the same.
+            // The response may have been lost, and the generation is unchanged.
             case Phase.Completing c when same -> present(member);
             case Phase.Stable s when same && !roster.isLeader(member) -> present(member);
             case Phase.Stable s -> again(member, "the leader rejoined or a member's metadata changed");
@@ -105,7 +105,7 @@ final class Joining {
         return answer;
     }
 
-    /** A static member has been started again: while nothing else changes, it goes on where the former one was (KIP-345). */
+    /** Replaces a static member that has restarted. Unless something else has changed, it resumes without a rebalance (KIP-345). */
     private CompletableFuture<JoinGroup.Result> succeed(LiveMember former, String id) {
         ClassicMember about = introduced(former.about().assignment());
         checkSize(id, about, Optional.of(former));
@@ -118,7 +118,7 @@ final class Joining {
             group.store(new Storing.Change(group.toGeneration()));
             return CompletableFuture.completedFuture(group.answer(successor, true));
         }
-        // The leader may be assigning to the former id: then it has to begin again.
+        // The leader may be assigning to the old member ID, so it must start over.
         return waitFor(successor, "a static member restarted");
     }
 
@@ -157,7 +157,7 @@ final class Joining {
         }
     }
 
-    /** During a rebalance the first to join have the places. */
+    /** During a rebalance, the places go to the first members that join. */
     private void checkRoom() {
         String id = request.memberId();
         int max = group.rules().maxMembers();
@@ -178,7 +178,7 @@ final class Joining {
         return member.filter(LiveMember::isJoining).isPresent();
     }
 
-    /** One that takes a former member's place needs none of its own. */
+    /** A member that replaces another needs no place of its own. */
     private boolean isSuccessor() {
         return request.memberId().isEmpty()
                 && request.instanceId().flatMap(roster::named).isPresent();

@@ -20,13 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A classic group as its coordinator knows it: the last generation that is stored, and who joins, waits and is silent since. Here are
- * the steps of a rebalance; {@link Joining}, {@link Syncing}, {@link Attendance} and {@link Overdue} say when they are taken.
+ * A classic group as its coordinator sees it: the last stored generation, plus the members that have joined, are waiting or have gone
+ * silent since. This class has the steps of a rebalance, and {@link Joining}, {@link Syncing}, {@link Attendance} and {@link Overdue}
+ * decide when to take them.
  *
- * <p>Lifecycle: made of what is stored when the coordinator first hears of the group; every decision begins with {@link #settle} and
- * may leave something to store ({@link #toStore}).
+ * <p>Lifecycle: built from the stored generation when the coordinator first needs the group. Every decision begins with {@link #settle},
+ * and may leave a generation {@linkplain #toStore to store}.
  *
- * <p>Threading: for the thread of the groups' state.
+ * <p>Threading: confined to the state's thread.
  */
 public final class LiveGroup {
     private static final System.Logger LOG = System.getLogger(LiveGroup.class.getName());
@@ -77,52 +78,55 @@ public final class LiveGroup {
         return protocol;
     }
 
-    /** What it is doing, for people. */
+    /** The group's state, for display. */
     public GroupState state() {
         return phase.state();
     }
 
-    /** The generation that a decision has left to store; the next decision of the group finds out whether it was. */
+    /** The generation that a decision wants to store. The group's next decision finds out whether that succeeded. */
     public Optional<ClassicGeneration> toStore() {
         return Optional.ofNullable(storing).map(Storing::generation);
     }
 
-    /** A member joins, or joins again. Throws {@link RequestException} when it is refused. */
+    /** Handles a join or rejoin. Throws {@link RequestException} if it is rejected. */
     public CompletableFuture<JoinGroup.Result> join(JoinGroup request, RequestContext caller) {
         return new Joining(this, request, caller).decide();
     }
 
-    /** A member asks for its assignment. Throws {@link RequestException} when it is refused. */
+    /** Handles a member's request for its assignment. Throws {@link RequestException} if it is rejected. */
     public CompletableFuture<SyncGroup.Result> sync(SyncGroup request) {
         return new Syncing(this, request).decide();
     }
 
-    /** A member is alive. Throws {@link RequestException} when it has to do something. */
+    /** Handles a heartbeat. Throws {@link RequestException} if the member must act. */
     public ClassicHeartbeat.Result heartbeat(ClassicHeartbeat request) {
         return new Attendance(this).heartbeat(request);
     }
 
-    /** Throws {@link RequestException} when who commits is no member of this generation, or, outside of a transaction, has no assignment yet. */
+    /**
+     * Throws {@link RequestException} for a commit from outside this generation, or a non-transactional one from a member without an
+     * assignment.
+     */
     public void checkCommit(Optional<CommitOffsets.Member> by, boolean inTransaction) {
         new Attendance(this).checkCommit(by, inTransaction);
     }
 
-    /** Members leave. */
+    /** Removes the members that the request names. */
     public LeaveGroup.Result leave(LeaveGroup request) {
         return new Attendance(this).leave(request);
     }
 
-    /** Does what is due. */
+    /** Handles expired timeouts. */
     public void tick() {
         new Overdue(this).handle();
     }
 
-    /** Whether nothing is known of it that is not stored. */
+    /** Whether the group has no unstored state. */
     public boolean isIdle() {
         return phase instanceof Phase.Empty && roster.pending().isEmpty() && storing == null;
     }
 
-    /** The group as it is now, with members that are not stored yet. */
+    /** The current generation, including members that are not stored yet. */
     public ClassicGeneration toGeneration() {
         SortedMap<String, ClassicMember> members = new TreeMap<>();
         roster.members().forEach(m -> members.put(m.id, m.about()));
@@ -131,10 +135,10 @@ public final class LiveGroup {
     }
 
     /**
-     * Finds out what became of what was to be stored, and tells those who wait for it.
+     * Determines the outcome of the last write, and notifies the members that are waiting for it.
      *
-     * @param stored what is stored now
-     * @param failure why storing failed, if it is known
+     * @param stored the generation that is stored now
+     * @param failure why the write failed, if known
      */
     public void settle(Optional<ClassicGeneration> stored, Optional<RequestException> failure) {
         isStored = stored.isPresent();
@@ -160,7 +164,7 @@ public final class LiveGroup {
         }
     }
 
-    /** Has all members join again, unless they are about to. */
+    /** Starts a rebalance, unless one is already collecting members. */
     void rebalance(String why) {
         if (phase.isJoining()) {
             proceedIfComplete();
@@ -179,14 +183,14 @@ public final class LiveGroup {
         }
     }
 
-    /** Somebody has come while the group waits for more. */
+    /** Notes that a member joined during the initial delay. */
     void extendGathering() {
         if (phase instanceof Phase.Gathering(long until, Duration delay, Duration left, boolean moreCame)) {
             phase = new Phase.Gathering(until, delay, left, true);
         }
     }
 
-    /** The time to wait for more members is up; when some have come meanwhile, it begins anew. */
+    /** Ends the initial delay, or extends it if more members have joined meanwhile. */
     void endGathering(Phase.Gathering wait) {
         if (!wait.moreCame() || wait.left().isZero()) {
             beginGeneration();
@@ -197,7 +201,7 @@ public final class LiveGroup {
         phase = new Phase.Gathering(rules.times().in(delay), delay, wait.left().minus(delay), false);
     }
 
-    /** Begins the next generation if nobody is missing any more. A new group waits for its time all the same. */
+    /** Starts the next generation once all members have joined. A new group still waits out its initial delay. */
     void proceedIfComplete() {
         boolean ready = phase instanceof Phase.Preparing || (phase.isJoining() && roster.isEmpty());
         if (ready && roster.isComplete()) {
@@ -205,7 +209,7 @@ public final class LiveGroup {
         }
     }
 
-    /** Begins the next generation without those who have not joined again; a static member may still come back. */
+    /** Starts the next generation without the members that have not rejoined. A static member may still return. */
     void beginGeneration() {
         for (LiveMember absent : roster.absent()) {
             rules.timeouts().removed(name, absent.id, "did not rejoin");
@@ -214,7 +218,7 @@ public final class LiveGroup {
         if (roster.isEmpty()) {
             becomeEmpty();
         } else if (!roster.electLeader()) {
-            // Static members only, and none is here: their sessions decide.
+            // Only static members remain and none has rejoined, so their session timeouts decide.
             phase = new Phase.Preparing(rules.times().in(roster.rebalanceTimeout()));
         } else {
             generation++;
@@ -224,7 +228,7 @@ public final class LiveGroup {
         }
     }
 
-    /** What a member is told of the present generation. */
+    /** The join response for a member of the current generation. */
     JoinGroup.Joined answer(LiveMember member, boolean skipAssignment) {
         String chosen = protocol.orElse("");
         boolean leads = roster.isLeader(member);
@@ -249,7 +253,7 @@ public final class LiveGroup {
         }
     }
 
-    /** It is gone, and told so if it waits. */
+    /** Removes a member, and fails its waiting request. */
     void remove(LiveMember member) {
         roster.remove(member);
         member.fail(ClassicGroupErrors.unknownMember(name, member.id));
@@ -259,7 +263,7 @@ public final class LiveGroup {
         storing = wanted;
     }
 
-    /** Nobody gets what it waits for. */
+    /** Fails all waiting requests. */
     void failAll(RequestException why) {
         List.copyOf(roster.members()).forEach(m -> m.fail(why));
     }

@@ -12,29 +12,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classic groups that a coordinator knows more of than is stored. It is void with every change of leadership.
+ * The classic groups for which a coordinator has unstored state. Every leadership change discards it.
  *
- * <p>Threading: for the thread of the groups' state.
+ * <p>Threading: confined to the state's thread.
  */
 public final class LiveGroups {
     private final ClassicRules rules;
     private final Map<String, Entry> groups = new HashMap<>();
 
-    /** Groups to look at soon, and whether their members shall join again. */
+    /** Groups to check soon, and whether each should rebalance. */
     private final Map<String, Boolean> marked = new HashMap<>();
 
-    /** By how many bytes each group has grown since the last report. */
+    /** Each group's growth in bytes since the last report. */
     private Map<String, Long> unreported = new HashMap<>();
 
     private int leadership = -1;
     private boolean isLoaded;
 
-    /** None are known at first. */
+    /** Starts with no groups. */
     public LiveGroups(ClassicRules rules) {
         this.rules = rules;
     }
 
-    /** Forgets all if it is of another leadership. */
+    /** Discards everything that belongs to an earlier leadership. */
     public void belongTo(int current) {
         if (leadership != current) {
             leadership = current;
@@ -45,7 +45,7 @@ public final class LiveGroups {
         }
     }
 
-    /** Has the groups that are stored looked at soon, once a leadership: their members' sessions begin. */
+    /** Once per leadership, schedules a check of all stored groups, which starts their members' sessions. */
     public void load(Supplier<Stream<String>> stored) {
         if (!isLoaded) {
             isLoaded = true;
@@ -53,12 +53,12 @@ public final class LiveGroups {
         }
     }
 
-    /** The group, as far as it is known. */
+    /** The group, if it is loaded. */
     public Optional<LiveGroup> get(String name) {
         return Optional.ofNullable(groups.get(name)).map(e -> e.group);
     }
 
-    /** Begins a decision on a group; {@link #close} ends it. */
+    /** Begins a decision for a group. {@link #close} ends it. */
     public LiveGroup open(String name, Optional<ClassicGeneration> stored) {
         Entry entry = groups.computeIfAbsent(name, n -> new Entry(new LiveGroup(n, rules, stored)));
         entry.group.settle(stored, Optional.empty());
@@ -69,7 +69,7 @@ public final class LiveGroups {
         return entry.group;
     }
 
-    /** Ends a decision on a group that may have changed it. */
+    /** Ends a decision that may have changed the group. */
     public void close(LiveGroup group) {
         if (group.isIdle()) {
             remove(group.name());
@@ -82,7 +82,7 @@ public final class LiveGroups {
         }
     }
 
-    /** Forgets what is not stored of a group, and has it looked at again soon. Who waits joins again. */
+    /** Drops a group's unstored state and schedules another check. Waiting members are told to rejoin. */
     public void release(String name) {
         Entry gone = remove(name);
         if (gone != null) {
@@ -91,18 +91,18 @@ public final class LiveGroups {
         marked.put(name, false);
     }
 
-    /** As {@link #release}; if it is a classic group then, its members join again. */
+    /** Like {@link #release}, but also rebalances the group if it is classic by then. */
     public void rebalanceSoon(String name) {
         release(name);
         marked.put(name, true);
     }
 
-    /** Whether the members will join again at the next decision on the group. */
+    /** Whether the group's next decision will start a rebalance. */
     public boolean rebalancesSoon(String name) {
         return marked.getOrDefault(name, false);
     }
 
-    /** Groups to decide about now. */
+    /** The groups that need a decision now. */
     public List<String> due() {
         Stream<String> due = groups.values().stream()
                 .filter(e -> e.group.toStore().isPresent()
@@ -111,16 +111,16 @@ public final class LiveGroups {
         return Stream.concat(due, marked.keySet().stream()).distinct().toList();
     }
 
-    /** The names of the groups that are known. */
+    /** The names of the loaded groups. */
     public List<String> names() {
         return List.copyOf(groups.keySet());
     }
 
-    /** Tells by how many bytes the estimated heap of each group has changed since the last call. */
+    /** Reports the change in each group's estimated heap size since the last call, in bytes. */
     public void reportBytes(ObjLongConsumer<String> changes) {
         if (!unreported.isEmpty()) {
             unreported.forEach(changes::accept);
-            unreported = new HashMap<>(); // a cleared map would keep its largest size
+            unreported = new HashMap<>(); // a cleared map would keep its peak capacity
         }
     }
 
@@ -139,12 +139,12 @@ public final class LiveGroups {
         return gone;
     }
 
-    /** How many are known. */
+    /** The number of loaded groups. */
     public int size() {
         return groups.size();
     }
 
-    /** How many of those that are known have a name like this. */
+    /** The number of loaded groups whose names match. */
     public long count(Predicate<String> names) {
         return groups.keySet().stream().filter(names).count();
     }

@@ -7,19 +7,19 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A member as its coordinator knows it. For the thread of the groups' state. */
+/** A classic member as its coordinator sees it. Confined to the state's thread. */
 final class LiveMember {
-    /** How long a member that does not know its id yet waits for its first generation: as in Kafka. */
+    /** As in Kafka, how long a member that does not know its ID yet waits for its first generation. */
     private static final Duration FIRST_JOIN_TIMEOUT = Duration.ofMinutes(5);
 
     final String id;
     private ClassicMember about;
     private long sessionEnds;
 
-    /** Has joined, but no generation with it has begun: it cannot have sent heartbeats. */
+    /** Whether the member is not part of any generation yet, and so cannot have sent heartbeats. */
     private boolean isNew;
 
-    /** Belongs to a generation that has begun, and has not asked for its assignment. */
+    /** Whether the member is in the current generation but has not requested its assignment. */
     private boolean owesSync;
 
     private @Nullable CompletableFuture<JoinGroup.Result> joining;
@@ -32,12 +32,12 @@ final class LiveMember {
         this.sessionEnds = sessionEnds;
     }
 
-    /** One that joins for the first time. */
+    /** A member that is joining for the first time. */
     static LiveMember joining(String id, ClassicMember about, Times times) {
         return new LiveMember(id, about, true, times.in(FIRST_JOIN_TIMEOUT));
     }
 
-    /** One that is known: its session is fresh. */
+    /** An existing member, with a fresh session. */
     static LiveMember known(String id, ClassicMember about, Times times) {
         return new LiveMember(id, about, false, times.in(about.sessionTimeout()));
     }
@@ -66,14 +66,14 @@ final class LiveMember {
         owesSync = owes;
     }
 
-    /** Was heard of. */
+    /** Restarts the session timeout. */
     void renewSession(Times times) {
         if (!isNew) {
             sessionEnds = times.in(about.sessionTimeout());
         }
     }
 
-    /** One that waits for an answer is not expected to be heard of, except that nobody waits for the first one for ever. */
+    /** A member that is waiting for a response need not send heartbeats, but the wait for its first generation is limited. */
     boolean isSilent(Times times) {
         return hasSessionEnd() && times.isPast(sessionEnds);
     }
@@ -86,7 +86,7 @@ final class LiveMember {
         return sessionEnds;
     }
 
-    /** It waits for the next generation. One that asks twice has given up its first question. */
+    /** Parks a join until the next generation. A second join replaces the first, which the member has abandoned. */
     CompletableFuture<JoinGroup.Result> waitForGeneration(String group) {
         failJoin(ClassicGroupErrors.rebalancing(group));
         joining = new CompletableFuture<>();
@@ -99,7 +99,7 @@ final class LiveMember {
         return syncing;
     }
 
-    /** A generation with it has begun. */
+    /** Completes the member's join. */
     void joined(JoinGroup.Joined answer, Times times) {
         CompletableFuture<JoinGroup.Result> waiting = joining;
         joining = null;
@@ -111,7 +111,7 @@ final class LiveMember {
         }
     }
 
-    /** Its assignment is there. */
+    /** Completes the member's sync. */
     void synced(SyncGroup.Result answer, Times times) {
         CompletableFuture<SyncGroup.Result> waiting = syncing;
         syncing = null;
@@ -128,7 +128,7 @@ final class LiveMember {
         failSync(why);
     }
 
-    /** Whatever it waits for does not come. */
+    /** Fails the member's waiting requests. */
     void fail(RequestException why) {
         failJoin(why);
         failSync(why);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/** What happens in a group when somebody's time is up. For the thread of the groups' state. */
+/** Handles a classic group's timeouts. Confined to the state's thread. */
 final class Overdue {
 
     private final LiveGroup group;
@@ -17,7 +17,7 @@ final class Overdue {
         this.times = group.rules().times();
     }
 
-    /** The next moment at which something may be up: not after it, perhaps before, for sessions are renewed. */
+    /** When the next timeout may expire. This can be too early, because sessions are renewed, but never too late. */
     OptionalLong next() {
         LongStream.Builder moments = LongStream.builder();
         roster.pending().values().forEach(moments::add);
@@ -38,7 +38,7 @@ final class Overdue {
         }
     }
 
-    /** Does what is due. */
+    /** Handles the timeouts that have expired. */
     void handle() {
         expireSessions();
         switch (group.phase()) {
@@ -62,7 +62,7 @@ final class Overdue {
         new Attendance(group).afterRemoval(!silent.isEmpty(), "member sessions timed out");
     }
 
-    /** Those who have joined and do not ask for their assignment do not read what is assigned to them. */
+    /** Members that join but never request their assignment are not reading their partitions. */
     private void expireSyncs() {
         List<LiveMember> owing = roster.owingSync();
         if (owing.isEmpty()) {

@@ -3,43 +3,43 @@ package io.gokafka.broker.feature.group.classic;
 import io.gokafka.api.request.GroupState;
 import java.time.Duration;
 
-/** Where a classic group is in its round of joining and assigning. Moments are those of {@link Times#in}. */
+/** The phase of a classic group's rebalance. Times come from {@link Times#in}. */
 sealed interface Phase {
-    /** Nobody belongs to it. */
+    /** The group has no members. */
     record Empty() implements Phase {}
 
     /**
-     * It had no members, and waits for more of them than the first.
+     * The group was empty, and is waiting for more members to follow the first.
      *
-     * @param until when it goes on, unless more have come
-     * @param delay how long this wait is
-     * @param left how much longer it may wait at most, after this wait
-     * @param moreCame whether somebody has come since the wait began
+     * @param until when it proceeds, unless more have joined
+     * @param delay the length of this wait
+     * @param left the maximum remaining delay after this wait
+     * @param moreCame whether a member has joined during this wait
      */
     record Gathering(long until, Duration delay, Duration left, boolean moreCame) implements Phase {}
 
     /**
-     * Its members have to join again.
+     * The members must rejoin.
      *
-     * @param until how long those that do not are waited for
+     * @param until the deadline for rejoining
      */
     record Preparing(long until) implements Phase {}
 
     /**
-     * A generation has begun, and its leader assigns.
+     * A generation has started, and its leader is computing the assignment.
      *
-     * @param syncBy when all members must have asked for their assignment
+     * @param syncBy the deadline for all members to request their assignments
      */
     record Completing(long syncBy) implements Phase {}
 
     /**
-     * All is assigned.
+     * The assignment is complete.
      *
-     * @param syncBy when all members must have asked for their assignment
+     * @param syncBy the deadline for all members to request their assignments
      */
     record Stable(long syncBy) implements Phase {}
 
-    /** For people, and for clients. */
+    /** The state that clients and operators see. */
     default GroupState state() {
         return switch (this) {
             case Empty e -> GroupState.EMPTY;
@@ -50,7 +50,7 @@ sealed interface Phase {
         };
     }
 
-    /** Whether members join, and the next generation has not begun. */
+    /** Whether members are joining and the next generation has not started. */
     default boolean isJoining() {
         return this instanceof Gathering || this instanceof Preparing;
     }

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the members of a group can do in common. Pure. */
+/** Finds the protocols that all members of a group support. Pure. */
 final class Protocols {
     private Protocols() {}
 
-    /** Whether one that comes to some members knows a protocol that all of them know. */
+    /** Whether a joining member supports a protocol that all of these members support. */
     static boolean fit(Collection<ClassicMember> members, List<JoinGroup.Protocol> newcomer) {
         Set<String> common = common(members);
         return newcomer.stream().anyMatch(p -> common.contains(p.name()));
     }
 
     /**
-     * The protocol that most members like best among those that all know. Where votes are equal, the first in the order of the first
-     * member wins. Throws {@link IllegalStateException} when they have none in common.
+     * The common protocol that most members prefer. The first member's order breaks ties. Throws {@link IllegalStateException} if there is
+     * no common protocol.
      */
     static String choose(Collection<ClassicMember> members) {
         Set<String> common = common(members);
@@ -43,7 +43,7 @@ final class Protocols {
         return best;
     }
 
-    /** In the order of the first member. */
+    /** In the first member's order. */
     private static Set<String> common(Collection<ClassicMember> members) {
         Set<String> common = new LinkedHashSet<>();
         boolean first = true;

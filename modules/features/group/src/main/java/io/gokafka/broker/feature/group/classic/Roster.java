@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who belongs to a group, who leads it, and who was told an id and has not joined with it. For the thread of the groups' state. */
+/** A classic group's members, its leader, and the member IDs that were issued but have not joined yet. Confined to the state's thread. */
 final class Roster {
     private final String group;
 
-    /** In the order in which they came. */
+    /** In join order. */
     private final Map<String, LiveMember> members = new LinkedHashMap<>();
 
-    /** Ids of static members by their names. */
+    /** The member IDs of static members, by instance ID. */
     private final Map<String, String> statics = new HashMap<>();
 
-    /** Until when an id that was given out may be used. */
+    /** When each issued member ID expires. */
     private final Map<String, Long> pending = new HashMap<>();
 
     private Optional<String> leader = Optional.empty();
@@ -69,7 +69,7 @@ final class Roster {
         return leader.filter(member.id::equals).isPresent();
     }
 
-    /** The member that a request comes from; throws when it is none, or when another has its name now. */
+    /** The member that sent a request. Throws if it is unknown, or if another member has taken its instance ID. */
     LiveMember checked(String id, Optional<String> instance) {
         if (instance.isPresent()) {
             String holder = statics.get(instance.get());
@@ -92,7 +92,7 @@ final class Roster {
         }
     }
 
-    /** It is gone; what it waits for is its caller's to answer. */
+    /** Removes a member. The caller must respond to its waiting requests. */
     void remove(LiveMember member) {
         members.remove(member.id);
         member.about().instanceId().ifPresent(name -> statics.remove(name, member.id));
@@ -101,7 +101,7 @@ final class Roster {
         }
     }
 
-    /** Another process has come under a static member's name: it has a new id, and leads if the former did. */
+    /** Replaces a static member with a new process, which has a new member ID and inherits the group leadership. */
     void replace(LiveMember former, LiveMember successor) {
         boolean led = isLeader(former);
         remove(former);
@@ -111,7 +111,7 @@ final class Roster {
         }
     }
 
-    /** Nobody is missing: all wait for the next generation. Those who were told an id are about to join. */
+    /** Whether all members are waiting for the next generation. An issued member ID counts as a member that is about to join. */
     boolean isComplete() {
         return members.isEmpty()
                 || (pending.isEmpty() && members.values().stream().allMatch(LiveMember::isJoining));
@@ -121,7 +121,7 @@ final class Roster {
         return (int) members.values().stream().filter(LiveMember::isJoining).count();
     }
 
-    /** Dynamic members that have not joined again. */
+    /** The dynamic members that have not rejoined. */
     List<LiveMember> absent() {
         return members.values().stream()
                 .filter(m -> !m.isJoining() && !m.isStatic())
@@ -132,7 +132,7 @@ final class Roster {
         return members.values().stream().filter(LiveMember::owesSync).toList();
     }
 
-    /** A leader that has not joined again cannot assign: another one does. False when nobody has joined. */
+    /** Replaces a leader that has not rejoined, since it cannot compute the assignment. Returns false if no member has joined. */
     boolean electLeader() {
         if (leader.flatMap(this::member).filter(LiveMember::isJoining).isPresent()) {
             return true;

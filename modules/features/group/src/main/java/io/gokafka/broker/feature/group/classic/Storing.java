@@ -1,17 +1,19 @@
 package io.gokafka.broker.feature.group.classic;
 
-/** A generation that was decided on, and is about to be stored or was refused: which one, the next decision of the group sees. */
+/** A generation whose write is in progress or was rejected. The group's next decision finds out which. */
 sealed interface Storing {
-    /** What shall be stored. */
+    /** The generation to store. */
     ClassicGeneration generation();
 
-    /** The leading member has assigned: when it is stored, all are told. */
+    /** The leader's assignment, which the members receive once it is stored. */
     record Assignment(ClassicGeneration generation) implements Storing {}
 
-    /** The last member has gone, or a static member has a new id: so it is already, and is taken back if it is not stored. */
+    /**
+     * The last member has left, or a static member has a new ID. The change is already in effect, and is rolled back if the write fails.
+     */
     record Change(ClassicGeneration generation) implements Storing {}
 
-    /** Whether it is what is stored now. A generation's number and the ids of its members are never the same twice. */
+    /** Whether this is the stored generation. Its number and member IDs together identify it. */
     default boolean isStoredAs(ClassicGeneration stored) {
         return stored.number() == generation().number()
                 && stored.members().keySet().equals(generation().members().keySet());

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A member asks for its assignment, and the leader brings that of all. For the thread of the groups' state. */
+/** Handles one sync: a member requests its assignment, and the leader supplies everyone's. Confined to the state's thread. */
 final class Syncing {
     private static final byte[] NOTHING = {};
 
@@ -67,7 +67,7 @@ final class Syncing {
         return member.waitForAssignment(group.name());
     }
 
-    /** Members that the leader has left out get nothing; those that it has made up are nobody. */
+    /** Members that the leader omitted get nothing, and unknown member IDs are ignored. */
     private ClassicGeneration assigned() {
         ClassicGeneration now = group.toGeneration();
         Map<String, byte[]> assignments = request.assignments();

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The two clocks of classic groups: what is waited for is measured with the one that never jumps.
+ * The two clocks of classic groups. Timeouts use the monotonic one.
  *
- * @param nanos a steady clock, as {@link System#nanoTime}
- * @param millis the time of day, milliseconds since 1970
+ * @param nanos a monotonic clock, such as {@link System#nanoTime}
+ * @param millis the wall clock, in epoch milliseconds
  */
 public record Times(LongSupplier nanos, LongSupplier millis) {
-    /** The moment on the steady clock that lies this far ahead. */
+    /** The monotonic time that is this far from now. */
     long in(Duration ahead) {
         return nanos.getAsLong() + ahead.toNanos();
     }
 
-    /** Whether a moment of {@link #in} has come. */
+    /** Whether a time returned by {@link #in} has been reached. */
     boolean isPast(long moment) {
         return nanos.getAsLong() - moment >= 0;
     }

@@ -7,16 +7,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Everybody who waits for a generation or an assignment, so that they can be told when there will be none: apart from the groups,
- * whose thread may not come to it any more.
+ * All parked joins and syncs, so that they can be failed when leadership is lost. They are kept outside the groups because the state's
+ * thread may never run again.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public final class Waiters {
     private final Map<Long, CompletableFuture<?>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong next = new AtomicLong();
 
-    /** Remembers it until it is done. */
+    /** Tracks a response until it completes. */
     public <T> CompletableFuture<T> add(CompletableFuture<T> answer) {
         if (!answer.isDone()) {
             long number = next.getAndIncrement();
@@ -26,12 +26,12 @@ public final class Waiters {
         return answer;
     }
 
-    /** How many wait. */
+    /** The number of parked requests. */
     public int count() {
         return waiting.size();
     }
 
-    /** Nobody gets what it waits for. */
+    /** Fails all parked requests. */
     public void failAll(RequestException why) {
         waiting.values().forEach(answer -> answer.completeExceptionally(why));
     }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The settings that a single consumer group can have, by Kafka's names. {@link ShareGroupSetting} has those of share groups. The settings of Kafka
- * Streams' own protocol are refused, as there are no such groups.
+ * The per-group settings of consumer groups, with Kafka's names. {@link ShareGroupSetting} has those of share groups. The settings of the
+ * Kafka Streams group protocol are rejected, because it is not supported.
  */
 public enum GroupConfig {
     CONSUMER_ASSIGNMENT_INTERVAL(
@@ -45,7 +45,7 @@ public enum GroupConfig {
     private final String key;
     private final DescribeConfig.Type type;
 
-    @SuppressWarnings("ImmutableEnumChecker") // of a text
+    @SuppressWarnings("ImmutableEnumChecker")
     private final Optional<String> brokerKey;
 
     private final String documentation;
@@ -57,27 +57,27 @@ public enum GroupConfig {
         this.documentation = documentation;
     }
 
-    /** Its name, that of Apache Kafka. */
+    /** The setting's name in Apache Kafka. */
     public String key() {
         return key;
     }
 
-    /** What its values are. */
+    /** The type of the setting's values. */
     public DescribeConfig.Type type() {
         return type;
     }
 
-    /** The broker's setting that counts for groups which do not have this one, if there is such. */
+    /** The broker setting that provides the default, if any. */
     public Optional<String> brokerKey() {
         return brokerKey;
     }
 
-    /** One or two sentences, for people. */
+    /** A description of one or two sentences. */
     public String documentation() {
         return documentation;
     }
 
-    /** What groups have that are not given any other. */
+    /** The value for groups without an override. */
     public String usual(ConsumerTimes times) {
         return switch (this) {
             case CONSUMER_ASSIGNMENT_INTERVAL -> "1000";
@@ -88,9 +88,9 @@ public enum GroupConfig {
     }
 
     /**
-     * The setting of a name.
+     * Looks up a setting by name.
      *
-     * @throws RequestException {@code INVALID_CONFIG} when there is none; it names those that there are
+     * @throws RequestException {@code INVALID_CONFIG}, listing the valid names, if there is none
      */
     public static GroupConfig named(String key) {
         return Arrays.stream(values())
@@ -107,9 +107,9 @@ public enum GroupConfig {
     }
 
     /**
-     * Refuses settings of a group that are unknown or have a bad value. Ignores the settings of share groups.
+     * Rejects unknown settings and invalid values. Ignores share group settings.
      *
-     * @throws RequestException {@code INVALID_CONFIG} that says what is allowed
+     * @throws RequestException {@code INVALID_CONFIG}, with a message that says what is allowed
      */
     public static void check(Map<String, String> configs, ConsumerTimes times) {
         configs.forEach((key, value) -> {
@@ -126,12 +126,12 @@ public enum GroupConfig {
         }
     }
 
-    /** The session timeout that a group has of its own. */
+    /** The group's own session timeout, if set. */
     public static Optional<Duration> session(Map<String, String> configs) {
         return CONSUMER_SESSION_TIMEOUT.time(configs);
     }
 
-    /** The heartbeat interval that a group has of its own. */
+    /** The group's own heartbeat interval, if set. */
     public static Optional<Duration> heartbeat(Map<String, String> configs) {
         return CONSUMER_HEARTBEAT_INTERVAL.time(configs);
     }

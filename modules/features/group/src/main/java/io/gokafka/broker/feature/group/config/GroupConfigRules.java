@@ -10,11 +10,11 @@ import io.gokafka.broker.metadata.SettingRules;
 import java.util.Map;
 
 /**
- * Which settings a single group may have.
+ * Validates per-group settings.
  *
  * @param times the broker's defaults and bounds for consumer groups
- * @param share the same for share groups
- * @param isGroupClosed whether the group's coordinator has found no workers, and keeps workers out until the change is stored
+ * @param share the defaults and bounds for share groups
+ * @param isGroupClosed whether the group's coordinator has found no workers, and is keeping them out until the change is stored
  */
 public record GroupConfigRules(ConsumerTimes times, ShareSettings share, boolean isGroupClosed)
         implements SettingRules {

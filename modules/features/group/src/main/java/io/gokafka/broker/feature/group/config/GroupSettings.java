@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How groups are coordinated.
+ * The broker's group settings.
  *
- * @param sessionTimeout a member that is not heard of for so long has left
- * @param heartbeatInterval how often members are asked to be heard of; at most half the session timeout
- * @param maxMembers the most members of one group
- * @param offsetsRetention how long the offsets of a group without members are kept
- * @param classic of groups whose members assign
- * @param bounds what groups may take of memory
- * @param migration whether groups may change from one protocol to the other while they have members
- * @param share of share groups
+ * @param sessionTimeout how long a member may be silent before it is removed
+ * @param heartbeatInterval how often members should send heartbeats; at most half the session timeout
+ * @param maxMembers the maximum number of members per group
+ * @param offsetsRetention how long the offsets of an empty group are retained
+ * @param classic the settings for classic groups
+ * @param bounds the limits on memory usage
+ * @param migration whether groups may switch protocols while they have members
+ * @param share the settings for share groups
  */
 public record GroupSettings(
         Duration sessionTimeout,
@@ -33,10 +33,10 @@ public record GroupSettings(
         MigrationPolicy migration,
         ShareSettings share) {
     /**
-     * What groups may take of memory.
+     * Limits on the memory usage of groups.
      *
-     * @param offsets the most offsets of one group
-     * @param groups the most groups of one partition of the internal topic
+     * @param offsets the maximum number of offsets per group
+     * @param groups the maximum number of groups per partition of the internal topic
      */
     public record Bounds(int offsets, int groups) {
         private static Bounds of(Settings settings) {
@@ -44,7 +44,7 @@ public record GroupSettings(
         }
     }
 
-    /** With the defaults of the rest. */
+    /** Uses the defaults for the remaining settings. */
     public GroupSettings(
             Duration sessionTimeout,
             Duration heartbeatInterval,
@@ -98,7 +98,7 @@ public record GroupSettings(
             "Whether a non-empty consumer group can switch from the classic protocol to the consumer protocol "
                     + "(upgrade) and back (downgrade).");
 
-    /** All keys of consumer groups, for the configuration reference. */
+    /** All consumer group keys, for the configuration reference. */
     public static final List<ConfigKey<?>> KEYS = Stream.of(
                     ConsumerTimes.KEYS,
                     List.of(MAX_MEMBERS, OFFSETS_RETENTION, MAX_OFFSETS, MAX_GROUPS, MIGRATION),
@@ -106,7 +106,7 @@ public record GroupSettings(
             .<ConfigKey<?>>flatMap(List::stream)
             .toList();
 
-    /** The most that a member may take to give up partitions; a longer wish is cut to it. */
+    /** The maximum time that a member may take to revoke partitions. Longer requested timeouts are capped. */
     public static final Duration MAX_REBALANCE_TIMEOUT = Duration.ofHours(1);
 
     /** The defaults. */
@@ -117,7 +117,7 @@ public record GroupSettings(
     /**
      * Reads the settings.
      *
-     * @throws ConfigException when a value is not allowed
+     * @throws ConfigException if a value is invalid
      */
     public static GroupSettings from(Settings settings) {
         ConsumerTimes times = ConsumerTimes.from(settings);

@@ -1,4 +1,4 @@
-/** The settings of consumer groups: what brokers have for all of them, and what a single group may be given. */
+/** Consumer group settings: the broker's defaults and the per-group overrides. */
 @NullMarked
 package io.gokafka.broker.feature.group.config;
 

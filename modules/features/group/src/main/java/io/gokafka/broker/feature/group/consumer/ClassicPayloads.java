@@ -9,26 +9,26 @@ import io.gokafka.broker.feature.group.state.PartitionSets;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What members of the classic protocol want and are given, between its bytes and values. Pure. */
+/** Encodes and decodes the subscriptions and assignments of classic-protocol members. Pure. */
 public final class ClassicPayloads {
     private ClassicPayloads() {}
 
-    /** The assignment of a member in the form that it understands. */
+    /** A member's assignment, in the format that it understands. */
     public static byte[] assignment(Member member, ClassicTraits traits) {
         int version = ConsumerSubscription.read(traits.protocol().metadata()).version();
         return ConsumerAssignment.write(member.assigned(), version);
     }
 
-    /** The topics of a consumer, as far as they can be read. */
+    /** A consumer's subscribed topics, if they can be parsed. */
     public static SortedSet<String> topics(byte[] metadata) {
         try {
             return ConsumerSubscription.read(metadata).topics();
         } catch (IllegalArgumentException unreadable) {
-            return new TreeSet<>(); // people see the rest of the group
+            return new TreeSet<>(); // the rest of the group can still be described
         }
     }
 
-    /** The partitions of a consumer, as far as they can be read. */
+    /** A consumer's assigned partitions, if they can be parsed. */
     public static SortedSet<TopicPartition> partitions(byte[] assignment) {
         try {
             return ConsumerAssignment.read(assignment).partitions();

@@ -15,28 +15,28 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * A member that has just said something, on its way into the next state of its group.
+ * A member with its latest request applied, before it is reconciled with its group.
  *
- * @param id its id
- * @param member as it describes itself now, before it is reconciled
- * @param before as it was known, perhaps under another id; empty when it is new
- * @param replaces the id that its static member had until now, if that was another
+ * @param id the member ID
+ * @param member the member as it now describes itself
+ * @param before its previous state, possibly under another ID; empty if it is new
+ * @param replaces the static member's previous ID, if that has changed
  */
 public record Entrant(String id, Member member, Optional<Member> before, Optional<String> replaces) {
-    /** One that keeps its id, or is new. */
+    /** A member that is new or keeps its ID. */
     public static Entrant of(Group group, String id, Member member) {
         return new Entrant(id, member, group.member(id), Optional.empty());
     }
 
-    /** Where it and its group go from here; only the records and the member are of interest. */
+    /** The records to append, and the member's next state. */
     public record Progress(List<GroupRecord> changes, Member member, boolean stable) {}
 
     /**
-     * Brings the member, and the group if it must, one step on.
+     * Advances the member by one step, and the group too if necessary.
      *
-     * @param knownEpoch the epoch that the member knows
-     * @param owned the partitions that it says it has; empty when it says nothing
-     * @param now the time of day
+     * @param knownEpoch the epoch in the member's request
+     * @param owned the partitions that it reports owning; empty if it does not report them
+     * @param now the wall-clock time
      */
     public Progress proceed(Group group, int knownEpoch, Optional<Set<TopicPartition>> owned, Topics topics, long now) {
         Rebalance rebalance = rebalance(group, topics, now);
@@ -48,7 +48,7 @@ public record Entrant(String id, Member member, Optional<Member> before, Optiona
                 owned,
                 partition -> isHeldByAnother(group, partition));
         List<GroupRecord> changes = new ArrayList<>();
-        // Gone before its successor comes: what it holds has one holder at a time.
+        // Remove the old member before adding its successor, so that no partition has two owners.
         replaces.ifPresent(old -> changes.add(new GroupRecord.Membership(group.name(), old, Optional.empty())));
         changes.addAll(rebalance.changes());
         if (replaces.isPresent() || !before.equals(Optional.of(next))) {
@@ -65,7 +65,7 @@ public record Entrant(String id, Member member, Optional<Member> before, Optiona
     private Rebalance rebalance(Group group, Topics topics, long now) {
         boolean wantsTheSame = before.isPresent() && before.get().wants().equals(member.wants());
         if (wantsTheSame && replaces.isEmpty()) {
-            return Rebalance.none(group); // most heartbeats: of a large group, too, they cost little
+            return Rebalance.none(group); // the common case, which must be cheap even in a large group
         }
         Map<String, SortedSet<TopicPartition>> previous = new TreeMap<>(group.targets());
         replaces.map(previous::remove).ifPresent(target -> previous.put(id, target));

@@ -7,14 +7,14 @@ import io.gokafka.broker.feature.group.state.Group;
 import java.time.Duration;
 
 /**
- * The session timeout and the heartbeat interval of a group's members. A group's own settings override the broker's.
+ * The session timeout and heartbeat interval for a group's members. A group's own settings override the broker's.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public record HeartbeatTimes(GroupOverrides overrides, GroupSettings settings) {
     private static final Duration ROUND = Duration.ofMillis(500);
 
-    /** Of a large group more heartbeats than 1,000 a second would keep its coordinator busy. */
+    /** Caps a large group at 1,000 heartbeats per second, so that it does not monopolize its coordinator. */
     private static final Duration A_MEMBER = Duration.ofMillis(1);
 
     public Duration sessionTimeout(String group) {
@@ -25,7 +25,7 @@ public record HeartbeatTimes(GroupOverrides overrides, GroupSettings settings) {
         return GroupConfig.heartbeat(overrides.configsOf(group)).orElse(settings.heartbeatInterval());
     }
 
-    /** While partitions change hands, members come back sooner: each round of a rebalance costs one interval. */
+    /** Members send heartbeats more often during a rebalance, because each round takes one interval. */
     public Duration rebalanceInterval(Group group) {
         Duration usual = heartbeatInterval(group.name());
         Duration soon = shorter(usual.dividedBy(4), ROUND);

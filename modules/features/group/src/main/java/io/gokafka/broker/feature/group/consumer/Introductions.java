@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What members say of themselves, cut to what is stored. Pure. */
+/** Extracts the stored description of a member from its request. Pure. */
 public final class Introductions {
     private static final int MAX_LABEL = 256;
 
@@ -26,7 +26,7 @@ public final class Introductions {
         return wished.compareTo(most) <= 0 ? wished : most;
     }
 
-    /** A subscription after a request that names what has changed. */
+    /** Applies a request, which only carries the changed fields, to a subscription. */
     public static Subscription changed(Subscription before, GroupHeartbeat request) {
         SortedSet<String> names =
                 request.topics().<SortedSet<String>>map(TreeSet::new).orElse(before.topics());

@@ -25,19 +25,19 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Who belongs to a group, and what a member is told: functions of the group's state, the request and the cluster's
- * topics. A refusal is a {@link RequestException}.
+ * Decides a consumer group's membership and heartbeat responses, from its state, the request and the cluster's topics. Rejects a request by
+ * throwing {@link RequestException}.
  *
  * @see <a
- *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-848%3A+The+Next+Generation+of+the+Consumer+Rebalance+Protocol">
- *     KIP-848, ConsumerGroupHeartbeat API</a>
+ *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-848%3A+The+Next+Generation+of+the+Consumer+Rebalance+Protocol">KIP-848,
+ *     ConsumerGroupHeartbeat API</a>
  */
 public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
     /**
-     * Joins, stays or leaves.
+     * Handles a heartbeat that joins, stays in or leaves the group.
      *
-     * @param lastOwned the partitions that the member last said it has, if that is known
-     * @param now the time of day
+     * @param lastOwned the partitions that the member last reported owning, if known
+     * @param now the wall-clock time
      */
     public Outcome<GroupHeartbeat.Result> heartbeat(
             Group group,
@@ -57,9 +57,9 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
     }
 
     /**
-     * Removes members that are overdue, and follows a change of the topics.
+     * Removes timed-out members and reacts to topic changes.
      *
-     * @param overdue ids of members to remove
+     * @param overdue the IDs of the members to remove
      */
     public Outcome<Boolean> maintain(Group group, Collection<String> overdue, long now) {
         List<GroupRecord> changes = List.of();
@@ -71,7 +71,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         return new Outcome<>(changes, !changes.isEmpty());
     }
 
-    /** Begins a new epoch only if the partitions differ, or if the members' rights lead to other targets. */
+    /** Starts a new epoch only if the partitions have changed, or the members' permissions lead to different targets. */
     private List<GroupRecord> update(Group group, long now) {
         GroupHeader header = presentHeader(group);
         boolean samePartitions = header.partitionCounts().equals(group.header().partitionCounts());
@@ -86,7 +86,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
                 : List.of(new GroupRecord.Header(group.name(), Optional.of(header)));
     }
 
-    /** Whether the topics or the members' rights may have changed since the group's target was made, or a part of it is missing. */
+    /** Whether the target assignment is incomplete, or the topics or permissions may have changed since it was computed. */
     public boolean isOutdated(Group group) {
         return group.header().isUnfinished()
                 || (!group.members().isEmpty()
@@ -98,7 +98,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
                 group, group.members(), group.header().epoch(), group.header().emptySince());
     }
 
-    /** What is left of a group when members have gone; of a very large one some may go later. */
+    /** The records that remove these members. In a very large group, some removals may be deferred. */
     public List<GroupRecord> without(Group group, Collection<String> ids, long now) {
         SortedMap<String, Member> remaining = new TreeMap<>(group.members());
         remaining.keySet().removeAll(Set.copyOf(ids));
@@ -108,7 +108,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         return PartialRebalance.of(group, changes);
     }
 
-    /** Refuses one more member when the group is full. */
+    /** Rejects a new member if the group is full. */
     public void checkRoom(Group group) {
         if (group.members().size() >= heartbeats.settings().maxMembers()) {
             throw new RequestException(
@@ -121,7 +121,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
     private Outcome<GroupHeartbeat.Result> leave(Group group, GroupHeartbeat request, long now) {
         String id = request.memberId();
         request.extras().instanceId().ifPresent(name -> StaticMembers.checkNotFenced(group, name, id));
-        // One who leaves twice has left: the first answer may be lost.
+        // Leaving twice succeeds, because the first response may have been lost.
         List<GroupRecord> changes = group.member(id).isEmpty() ? List.of() : without(group, List.of(id), now);
         return left(group, changes, GroupHeartbeat.LEAVE);
     }
@@ -170,8 +170,8 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
     }
 
     /**
-     * Accepts the epoch before as well, when the member has nothing that others may have: the answer with its new epoch
-     * may be lost.
+     * Also accepts the previous epoch, because the response with the new one may have been lost, provided that the member owns nothing that
+     * others may have.
      */
     private static void checkEpoch(
             Group group, GroupHeartbeat request, Member member, Optional<Set<TopicPartition>> owned) {
@@ -199,7 +199,7 @@ public record MembershipDecisions(Topics topics, HeartbeatTimes heartbeats) {
         return new Outcome<>(progress.changes(), answer(group, request, progress.member(), owned, progress.stable()));
     }
 
-    /** Tells the assignment until the member says that it has just this: answers may be lost. */
+    /** Repeats the assignment until the member reports owning exactly that, because responses may be lost. */
     private GroupHeartbeat.Result answer(
             Group group, GroupHeartbeat request, Member next, Optional<Set<TopicPartition>> owned, boolean stable) {
         boolean told = request.memberEpoch() != GroupHeartbeat.JOIN

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * As much of a rebalance as can be stored at once. The group counts as outdated until it has the rest, so that it is brought on again and
- * again: members can go, and topics change, however large the targets are.
+ * The part of a rebalance that fits in one batch. The group stays outdated until the rest is written, so maintenance keeps advancing it.
+ * Members can therefore leave, and topics can change, however large the targets are.
  *
- * <p>Who is gone goes first, then targets shrink, and only then do they grow: so each partition is in one target at most, and the next
- * portion goes on with what this one has begun.
+ * <p>Removals come first, then targets shrink, and only then do they grow. So each partition is in at most one target, and the next part
+ * continues where this one stopped.
  */
 public final class PartialRebalance {
     private final Group group;
@@ -29,7 +29,7 @@ public final class PartialRebalance {
         this.group = group;
     }
 
-    /** The changes, or a part of them if they are too large. When not even one fits they stay as they are, and will be refused. */
+    /** The changes, or a part of them if they are too large. If not even one fits, they are returned as they are, and will be rejected. */
     public static List<GroupRecord> of(Group group, List<GroupRecord> changes) {
         if (ChangeSize.of(changes) <= ChangeSize.MAX) {
             return changes;

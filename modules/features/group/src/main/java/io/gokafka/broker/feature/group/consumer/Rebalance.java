@@ -17,28 +17,28 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * A group's epoch and target assignment, and what must be written to get there.
+ * A group's epoch and target assignment, and the records that establish them.
  *
- * @param epoch the group's epoch
- * @param targets what each member shall have
- * @param changes the group's header and the targets that changed; empty when the group stays as it is
+ * @param epoch the group epoch
+ * @param targets each member's target assignment
+ * @param changes the group's header and the changed targets; empty if nothing changes
  */
 public record Rebalance(int epoch, Map<String, SortedSet<TopicPartition>> targets, List<GroupRecord> changes) {
-    /** The group stays as it is. */
+    /** Leaves the group unchanged. */
     public static Rebalance none(Group group) {
         return new Rebalance(group.header().epoch(), group.targets(), List.of());
     }
 
     /**
-     * The group keeps its epoch.
+     * Keeps the group's epoch.
      *
-     * @param targets those that it has, perhaps of members with other ids
+     * @param targets its current targets, possibly under new member IDs
      */
     public static Rebalance none(Group group, Map<String, SortedSet<TopicPartition>> targets) {
         return new Rebalance(group.header().epoch(), targets, targetChanges(group, targets));
     }
 
-    /** The next epoch of a group whose members have the ids that they had. */
+    /** The next epoch of a group whose members keep their IDs. */
     public static Rebalance of(Group group, SortedMap<String, Member> members, Topics topics, long now) {
         return of(group, members, group.targets(), topics, now);
     }
@@ -46,9 +46,9 @@ public record Rebalance(int epoch, Map<String, SortedSet<TopicPartition>> target
     /**
      * The next epoch of a group.
      *
-     * @param members the members from now on
-     * @param previous what each should have until now
-     * @param now the time of day, from when on a group without members is empty
+     * @param members the new membership
+     * @param previous each member's target so far
+     * @param now the wall-clock time, from which a group without members counts as empty
      */
     public static Rebalance of(
             Group group,

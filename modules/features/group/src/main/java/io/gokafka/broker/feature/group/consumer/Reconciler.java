@@ -9,26 +9,25 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 
 /**
- * Moves one member towards its target: first it gives up, then it reaches the group's epoch, then it is given what
- * nobody else holds any more. Pure.
+ * Moves one member toward its target. It first revokes partitions, then advances to the group's epoch, and then receives the partitions
+ * that no other member holds. Pure.
  *
- * <p>Safety: a partition leaves a member only when the member says, in this very request, that it does not have it. So
- * {@code owned} must name a partition from the moment the member reads an answer that assigns it, until it has stopped
- * reading it.
+ * <p>Safety: a partition leaves a member only when this very request reports that the member does not own it. So {@code owned} must list a
+ * partition from when the member reads the response that assigns it until it has stopped reading the partition.
  *
  * @see <a
- *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-848%3A+The+Next+Generation+of+the+Consumer+Rebalance+Protocol">
- *     KIP-848, Reconciliation of the group</a>; Kafka's {@code CurrentAssignmentBuilder}
+ *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-848%3A+The+Next+Generation+of+the+Consumer+Rebalance+Protocol">KIP-848,
+ *     Reconciliation of the group</a>; Kafka's {@code CurrentAssignmentBuilder}
  */
 public final class Reconciler {
     private Reconciler() {}
 
     /**
-     * The member's next state; equal to the one before when there is nothing to do.
+     * The member's next state, which equals the current one if there is nothing to do.
      *
-     * @param knownEpoch the epoch that the member named in its request
-     * @param owned the partitions that the member says it has; empty when it says nothing
-     * @param heldByAnother whether another member has the partition or has yet to give it up
+     * @param knownEpoch the epoch in the member's request
+     * @param owned the partitions that the member reports owning; empty if it does not report them
+     * @param heldByAnother whether another member owns the partition or is still revoking it
      */
     public static Member reconcile(
             Member member,

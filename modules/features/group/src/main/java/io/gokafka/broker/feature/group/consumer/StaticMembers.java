@@ -6,27 +6,26 @@ import io.gokafka.broker.feature.group.state.Group;
 import io.gokafka.broker.feature.group.state.Member;
 import java.util.Optional;
 
-/**
- * Members with a name of their own, under which another process may come back and find what it had (KIP-345). Pure.
- */
+/** Static membership (KIP-345): a process that returns under the same instance ID gets its assignment back. Pure. */
 public final class StaticMembers {
     private StaticMembers() {}
 
     /**
-     * Who joins: a new member, one that joins again, or the successor of a static member that left for a moment.
-     * Throws {@code UNRELEASED_INSTANCE_ID} when its name is in use.
+     * Identifies a joining member as new, rejoining, or the successor of a static member that left temporarily. Throws {@code
+     * UNRELEASED_INSTANCE_ID} if its instance ID is in use.
      */
     public static Entrant entrant(Group group, String id, Member introduced) {
         Optional<String> formerId =
                 introduced.who().instanceId().flatMap(group::memberIdOf).filter(former -> !former.equals(id));
         if (formerId.isEmpty()) {
-            // One that joins again keeps what nobody else may have: it gets its state again.
+            // A rejoining member gets its state back, and so keeps the partitions that no other member may have.
             Member member =
                     group.member(id).map(m -> m.introducedAs(introduced)).orElse(introduced);
             return Entrant.of(group, id, member);
         }
         Member former = group.member(formerId.get()).orElseThrow();
-        // One that speaks the classic protocol never says that it leaves: its successor takes over at once, as there.
+        // A static classic-protocol member never announces that it is leaving, so its successor takes over at once, as
+        // in a classic group.
         boolean bothAssigned =
                 former.classic().isEmpty() && introduced.classic().isEmpty();
         if (bothAssigned && !former.isAway()) {
@@ -38,7 +37,7 @@ public final class StaticMembers {
         return new Entrant(id, former.introducedAs(introduced), Optional.of(former), formerId);
     }
 
-    /** Throws {@code UNKNOWN_MEMBER} when there is no static member of this name, else as {@link #checkNotFenced}. */
+    /** Throws {@code UNKNOWN_MEMBER} if no member has this instance ID, and otherwise behaves like {@link #checkNotFenced}. */
     public static void check(Group group, String instanceId, String memberId) {
         if (group.memberIdOf(instanceId).isEmpty()) {
             throw new RequestException(
@@ -48,7 +47,7 @@ public final class StaticMembers {
         checkNotFenced(group, instanceId, memberId);
     }
 
-    /** Throws {@code FENCED_INSTANCE_ID} when another member has the name. */
+    /** Throws {@code FENCED_INSTANCE_ID} if another member has the instance ID. */
     public static void checkNotFenced(Group group, String instanceId, String memberId) {
         if (group.memberIdOf(instanceId).filter(id -> !id.equals(memberId)).isPresent()) {
             throw new RequestException(

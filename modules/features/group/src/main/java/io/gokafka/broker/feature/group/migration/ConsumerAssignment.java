@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a consumer is assigned in the classic protocol: Kafka's {@code ConsumerProtocolAssignment}.
+ * A consumer's assignment in the classic protocol: Kafka's {@code ConsumerProtocolAssignment}.
  *
- * @param partitions what it shall read
- * @param hasUserData whether an assignor of the members has added something that only it understands
+ * @param partitions the assigned partitions
+ * @param hasUserData whether a client-side assignor has added opaque data
  */
 public record ConsumerAssignment(SortedSet<TopicPartition> partitions, boolean hasUserData) {
     public ConsumerAssignment {
@@ -24,9 +24,9 @@ public record ConsumerAssignment(SortedSet<TopicPartition> partitions, boolean h
     }
 
     /**
-     * Reads one; no bytes at all are none.
+     * Parses an assignment. An empty array is an empty assignment.
      *
-     * @throws IllegalArgumentException when the bytes are something else
+     * @throws IllegalArgumentException if the bytes are malformed
      */
     public static ConsumerAssignment read(byte[] bytes) {
         if (bytes.length == 0) {
@@ -38,9 +38,9 @@ public record ConsumerAssignment(SortedSet<TopicPartition> partitions, boolean h
     }
 
     /**
-     * Writes one without user data.
+     * Encodes an assignment without user data.
      *
-     * @param version the version of the format; one that is not known yet is taken as the newest that is
+     * @param version the format version; an unknown one is treated as the newest known
      */
     public static byte[] write(SortedSet<TopicPartition> partitions, int version) {
         Map<String, SortedSet<Integer>> byTopic = new TreeMap<>();

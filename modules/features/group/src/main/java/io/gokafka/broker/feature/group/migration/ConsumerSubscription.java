@@ -8,12 +8,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a consumer tells the one that assigns, in the classic protocol: Kafka's {@code ConsumerProtocolSubscription}.
+ * A consumer's subscription in the classic protocol: Kafka's {@code ConsumerProtocolSubscription}.
  *
- * @param version the version of the format
- * @param topics what it wants
- * @param owned what it has and goes on reading while it joins; empty of one that gives up everything first
- * @param rack where it is
+ * @param version the format version
+ * @param topics the subscribed topics
+ * @param owned the partitions that it keeps reading while it joins; empty with eager rebalancing
+ * @param rack the consumer's rack
  */
 public record ConsumerSubscription(
         int version, SortedSet<String> topics, SortedSet<TopicPartition> owned, Optional<String> rack) {
@@ -23,9 +23,10 @@ public record ConsumerSubscription(
     }
 
     /**
-     * Reads one: topics and user data; from version 1 on the owned partitions, from 2 on a generation, from 3 on the rack.
+     * Parses a subscription: the topics and user data, then the owned partitions from version 1, the generation from 2, and the rack from
+     * 3.
      *
-     * @throws IllegalArgumentException when the bytes are something else
+     * @throws IllegalArgumentException if the bytes are malformed
      */
     public static ConsumerSubscription read(byte[] bytes) {
         ProtocolBytes from = new ProtocolBytes(bytes);

@@ -1,22 +1,22 @@
 package io.gokafka.broker.feature.group.migration;
 
-/** Whether a group with members may change from one protocol to the other. */
+/** Whether a group with members may switch protocols. */
 public enum MigrationPolicy {
-    /** Both ways. */
+    /** In both directions. */
     BIDIRECTIONAL,
     /** From the classic protocol to the consumer protocol. */
     UPGRADE,
     /** From the consumer protocol to the classic protocol. */
     DOWNGRADE,
-    /** Not at all. */
+    /** In neither direction. */
     DISABLED;
 
-    /** Whether a classic group may become one whose coordinator assigns. */
+    /** Whether a classic group may switch to the consumer protocol. */
     public boolean allowsUpgrade() {
         return this == BIDIRECTIONAL || this == UPGRADE;
     }
 
-    /** Whether a group whose coordinator assigns may become a classic one. */
+    /** Whether a consumer-protocol group may switch to the classic protocol. */
     public boolean allowsDowngrade() {
         return this == BIDIRECTIONAL || this == DOWNGRADE;
     }

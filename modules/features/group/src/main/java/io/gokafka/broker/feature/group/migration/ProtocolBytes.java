@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Reads what consumers tell one another: big endian, lists and bytes behind an int32, texts behind an int16. Trusts no
- * length; throws {@link IllegalArgumentException} when the bytes end too early. Not thread-safe.
+ * Reads the payloads that consumers exchange: big-endian, with an int32 length before lists and bytes, and an int16 before strings. Lengths
+ * are untrusted, and truncated input throws {@link IllegalArgumentException}. Not thread-safe.
  */
 final class ProtocolBytes {
-    /** The newest version that is known; a newer one begins with the same fields. */
+    /** The newest known version. Later ones start with the same fields. */
     static final int NEWEST = 3;
 
     private final ByteBuffer buffer;
@@ -51,7 +51,7 @@ final class ProtocolBytes {
         return Optional.of(new String(text, StandardCharsets.UTF_8));
     }
 
-    /** Skips them, and returns how many there were; -1 for null. */
+    /** Skips a byte array and returns its length, or -1 for null. */
     int nullableBytes() {
         int length = integer();
         if (length > 0) {
@@ -62,7 +62,7 @@ final class ProtocolBytes {
 
     <T> List<T> list(Supplier<T> item) {
         int count = integer();
-        // Every item takes two bytes at least: a larger count is damage, found before memory is taken.
+        // Each item takes at least two bytes, so a corrupt count is detected before memory is allocated.
         need(2 * (long) Math.max(0, count));
         List<T> items = new ArrayList<>();
         for (int left = count; left > 0; left--) {

@@ -1,7 +1,4 @@
-/**
- * What a coordinator has to know of the classic protocol's members to take over the assignment from them (KIP-848, live
- * migration): the bytes that consumers exchange with one another.
- */
+/** The classic protocol's consumer payloads, which a coordinator must understand to take over the assignment (KIP-848 live migration). */
 @NullMarked
 package io.gokafka.broker.feature.group.migration;
 

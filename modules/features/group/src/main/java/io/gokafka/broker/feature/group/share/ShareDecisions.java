@@ -26,12 +26,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Decides about the members of share groups. The caller has checked that the name does not belong to a consumer group.
+ * Decides share group membership. The caller has checked that the name does not belong to a consumer group.
  *
- * <p>A member's assignment changes only with the member's epoch. So a heartbeat with the previous epoch shows a lost answer, and gets the
- * assignment again.
+ * <p>A member's assignment only changes together with its epoch, so a heartbeat with the previous epoch indicates a lost response, and gets
+ * the assignment again.
  *
- * <p>Threading: for the state's thread. Refusals are {@link RequestException}s.
+ * <p>Threading: confined to the state's thread. Rejects a request by throwing {@link RequestException}.
  */
 public final class ShareDecisions {
     private static final String PROTOCOL_TYPE = "share";
@@ -41,7 +41,7 @@ public final class ShareDecisions {
     private final StalledPartitions stalled;
     private final int maxMembers;
 
-    /** For the groups of one coordinator. */
+    /** Creates the decisions for one coordinator's groups. */
     public ShareDecisions(Topics topics, int maxMembers, CoordinatorClock clock) {
         this.topics = topics;
         this.targets = new ShareTargets(topics);
@@ -76,12 +76,12 @@ public final class ShareDecisions {
                         isTold ? Optional.of(List.copyOf(after.assigned())) : Optional.empty()));
     }
 
-    /** Notes partitions that no member fetches from; see {@link StalledPartitions}. */
+    /** Records partitions that no member is fetching from; see {@link StalledPartitions}. */
     public void reportStalled(Group group, List<TopicPartition> partitions, ShareGroupConfig config) {
         stalled.report(group, partitions, config);
     }
 
-    /** Removes a member; nothing when the group lacks it, so that leaving can be repeated. */
+    /** Removes a member. Returns no records for an unknown one, so that leaving is idempotent. */
     public static List<GroupRecord> removal(Group group, String memberId) {
         return group.shareMembers().containsKey(memberId)
                 ? List.of(
@@ -97,13 +97,13 @@ public final class ShareDecisions {
         stalled.retain(isKept);
     }
 
-    /** A share group in a list of groups. */
+    /** A share group's entry in a listing. */
     public static ListGroups.Group brief(Group group) {
         return new ListGroups.Group(
                 group.name(), state(group), group.shareMembers().size(), GroupType.SHARE, PROTOCOL_TYPE);
     }
 
-    /** A share group with its members. */
+    /** Describes a share group and its members. */
     public static DescribeGroup.Result describe(Group group) {
         List<DescribeGroup.Member> members = group.shareMembers().entrySet().stream()
                 .map(member -> describe(member.getKey(), member.getValue()))
@@ -118,7 +118,7 @@ public final class ShareDecisions {
                 SimpleAssignor.NAME);
     }
 
-    /** Refuses a request of a consumer group that names a share group. */
+    /** Rejects a consumer group request that names a share group. */
     public static void refuseIfShare(Group group, ErrorCode code) {
         if (group.isShare()) {
             throw new RequestException(
@@ -145,7 +145,7 @@ public final class ShareDecisions {
         return group.shareMembers().isEmpty() ? GroupState.EMPTY : GroupState.STABLE;
     }
 
-    /** The member as it is stored, or a blank one that joins. */
+    /** The stored member, or a blank one if it is joining. */
     private ShareMember admitted(Group group, ShareGroupHeartbeat request, RequestContext caller) {
         ShareMember known = group.shareMembers().get(request.memberId());
         int epoch = request.memberEpoch();

@@ -14,16 +14,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The partitions that the members of share groups shall have. Targets are not stored, so no change of a group needs a record for each member. A
- * new leader computes the targets again from the members' stored assignments.
+ * The target assignments of share group members. They are not stored, so a group change never needs a record per member. A new leader
+ * recomputes them from the members' stored assignments.
  *
- * <p>Threading: safe for use by several threads; a group is read on its state's thread.
+ * <p>Threading: thread-safe, but a group must be read on its state's thread.
  */
 final class ShareTargets {
     private final Topics topics;
     private final Map<String, Targets> byGroup = new ConcurrentHashMap<>();
 
-    /** Targets, and what they were computed from. */
+    /** The targets, with the inputs that they were computed from. */
     private record Targets(
             SortedMap<String, SortedSet<String>> subscriptions,
             SortedMap<String, Integer> partitionCounts,
@@ -33,7 +33,7 @@ final class ShareTargets {
         this.topics = topics;
     }
 
-    /** The target of a member that subscribes to some topics. The member may be new to the group. */
+    /** The target for a member with this subscription. The member may be new to the group. */
     SortedSet<TopicPartition> of(Group group, String memberId, SortedSet<String> subscribed) {
         SortedMap<String, SortedSet<String>> subscriptions = new TreeMap<>();
         group.shareMembers().forEach((id, member) -> subscriptions.put(id, member.topics()));

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Spreads partitions over the members of a share group, with the counts of Kafka's assignor {@code simple}. Pure.
+ * Spreads partitions over the members of a share group, with the same counts as Kafka's {@code simple} assignor. Pure.
  *
- * <p>With M members and P partitions, each partition gets ceil(M / P) members, and the members' loads differ by at most one. Members keep their
- * partitions where these counts allow it. When the members subscribe to different topics, each topic is spread alone over its subscribers.
+ * <p>With M members and P partitions, each partition gets ceil(M / P) members, and the members' loads differ by at most one. Members keep
+ * their partitions where these counts allow it. If subscriptions differ, each topic is spread separately over its subscribers.
  */
 final class SimpleAssignor {
     static final String NAME = "simple";
@@ -25,11 +25,11 @@ final class SimpleAssignor {
     private SimpleAssignor() {}
 
     /**
-     * The partitions of each member.
+     * Computes each member's partitions.
      *
-     * @param subscriptions the topics of each member
+     * @param subscriptions each member's topics
      * @param partitionCounts the subscribed topics that exist
-     * @param previous what members have now; a member may be missing
+     * @param previous the current assignment, which may lack some members
      */
     static Map<String, SortedSet<TopicPartition>> assign(
             SortedMap<String, SortedSet<String>> subscriptions,
@@ -51,7 +51,7 @@ final class SimpleAssignor {
         return result;
     }
 
-    /** Spreads some topics over members that all subscribe to them, and adds the outcome to {@code result}. */
+    /** Spreads topics over members that all subscribe to them, and adds the outcome to {@code result}. */
     private static final class Spread {
         private final List<String> members;
         private final SortedMap<String, Integer> topics;
@@ -108,7 +108,7 @@ final class SimpleAssignor {
             }
         }
 
-        /** A vacancy stays when all members with room have the partition already; so the partition has a member in any case. */
+        /** A vacancy only remains if all members with room already have the partition, so every partition has a member. */
         private void fill(int maxLoad) {
             SortedSet<String> byLoad = new TreeSet<>(Comparator.comparingInt(this::load)
                     .thenComparingInt(member -> partitionsOf(member).size())

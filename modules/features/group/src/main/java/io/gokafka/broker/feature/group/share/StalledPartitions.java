@@ -16,22 +16,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The partitions that their leaders have reported as stalled, and the members that get these partitions in addition to their own. Nothing is
- * stored: a leader repeats its report while nobody fetches.
+ * The partitions that their leaders have reported as stalled, and the members that get them in addition to their own. Nothing is stored,
+ * because a leader repeats its report until someone fetches.
  *
- * <p>A stalled partition goes to a few neighbours in the sorted list of its topic's subscribers. These members may have stalled too. So the next
- * neighbours take their turn when the reports go on.
+ * <p>A stalled partition goes to a few neighbors in the sorted list of its topic's subscribers. They may have stalled too, so the next
+ * neighbors take over if the reports continue.
  *
- * <p>Threading: for the state's thread; {@link #retain} is safe on any thread.
+ * <p>Threading: confined to the state's thread, except for {@link #retain}.
  */
 final class StalledPartitions {
     /** The partition's own member may be one of them. */
     static final int MEMBERS_A_TURN = 4;
 
-    /** Of one coordinator. Further reports are ignored. */
+    /** Per coordinator. Further reports are ignored. */
     private static final int MAX_STALLS = 20_000;
 
-    /** The deadlines are of the steady clock. */
+    /** The deadlines are on the monotonic clock. */
     private record Stall(int turn, long turnDeadline, long deadline) {}
 
     private final Topics topics;
@@ -43,7 +43,7 @@ final class StalledPartitions {
         this.clock = clock;
     }
 
-    /** Notes a leader's report. */
+    /** Records a leader's report. */
     void report(Group group, List<TopicPartition> partitions, ShareGroupConfig config) {
         if (group.shareMembers().isEmpty()) {
             return;
@@ -91,7 +91,7 @@ final class StalledPartitions {
         byGroup.entrySet().removeIf(each -> each.getValue().isEmpty() || !isKept.test(each.getKey()));
     }
 
-    /** Where a member stands among the subscribers of a topic. */
+    /** A member's position among a topic's subscribers. */
     private record Place(int index, int subscribers) {}
 
     private static Place place(Group group, String memberId, String topic) {

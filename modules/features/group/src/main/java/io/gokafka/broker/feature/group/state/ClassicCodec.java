@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The bytes of a {@link ClassicGeneration}, behind the version: number, protocol type, protocol, leader, empty since, and the count of
- * members with for each: id, instance id, client id, remote, session and rebalance timeout in ms, the count of protocols with name and
- * metadata of each, assignment. What may be absent is a count of 0 or 1 and the text.
+ * Encodes a {@link ClassicGeneration}. After the version come its number, protocol type, protocol, leader, empty-since time and member
+ * count. Each member has its ID, instance ID, client ID, address, session and rebalance timeouts in ms, protocol count, each protocol's
+ * name and metadata, and its assignment. An optional string is a count of 0 or 1, followed by the text.
  */
 public final class ClassicCodec {
     private ClassicCodec() {}

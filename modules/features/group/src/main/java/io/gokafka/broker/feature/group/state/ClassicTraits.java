@@ -6,17 +6,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What sets a member apart that speaks the classic protocol in a group whose coordinator assigns (KIP-848, migration).
+ * The additional state of a classic-protocol member in a consumer-protocol group (KIP-848 migration).
  *
  * @param sessionTimeout its own session timeout
- * @param protocols what it can do, best first; at least one
+ * @param protocols the protocols that it supports, in order of preference; at least one
  */
 public record ClassicTraits(Duration sessionTimeout, List<JoinGroup.Protocol> protocols) {
     public ClassicTraits {
         protocols = List.copyOf(protocols);
     }
 
-    /** The protocol that it is told is in use: it would choose this itself. */
+    /** The member's preferred protocol, which it is told is in use. */
     public JoinGroup.Protocol protocol() {
         return protocols.getFirst();
     }
@@ -25,7 +25,7 @@ public record ClassicTraits(Duration sessionTimeout, List<JoinGroup.Protocol> pr
         return protocols.stream().anyMatch(p -> p.name().equals(protocol));
     }
 
-    // A record compares arrays by identity, and a member that joins again with the same bytes has not changed.
+    // Records compare arrays by identity, but a member that rejoins with the same bytes has not changed.
     @Override
     public boolean equals(Object other) {
         return other instanceof ClassicTraits that

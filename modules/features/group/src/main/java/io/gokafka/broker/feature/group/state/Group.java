@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one group. It changes in {@link #apply} only; all else are views. Belongs to the thread of its {@link
+ * The state of one group. Only {@link #apply} changes it, and the other methods return views. Confined to the thread of its {@link
  * GroupsState}.
  */
 public final class Group {
@@ -28,29 +28,29 @@ public final class Group {
     private final SortedMap<String, SortedSet<TopicPartition>> targets = new TreeMap<>();
     private final SortedMap<TopicPartition, StoredOffset> offsets = new TreeMap<>();
 
-    /** Who has a partition, or has not yet given it up: derived from the members. */
+    /** The member that owns or is still revoking each partition. Derived from the members. */
     private Map<TopicPartition, Holder> holders = new HashMap<>();
 
-    /** Ids of the static members by their names: derived from the members. */
+    /** The member IDs of static members, by instance ID. Derived from the members. */
     private final Map<String, String> instances = new HashMap<>();
 
     private GroupHeader header = GroupHeader.NONE;
 
-    /** One that is empty is never changed: most groups have no others. */
+    /** The empty instance is shared and never modified, because most groups have no pending offsets. */
     private PendingOffsets pending = NOTHING_PENDING;
 
     private Optional<ClassicGeneration> classic = Optional.empty();
 
-    /** Present for a share group, which has nothing else but {@link #shareMembers}. */
+    /** Present for a share group, whose only other state is {@link #shareMembers}. */
     private Optional<Integer> shareEpoch = Optional.empty();
 
-    /** An empty map is never changed: most groups are no share groups. */
+    /** The empty map is shared and never modified, because most groups are not share groups. */
     private SortedMap<String, ShareMember> shareMembers = Collections.emptySortedMap();
 
-    /** The estimated heap of all parts but the pending offsets. */
+    /** The estimated heap size of everything but the pending offsets. */
     private long bytes;
 
-    /** A member that holds a partition, and the member's epoch when it was assigned the partition. */
+    /** A partition's owner, and its epoch when it was assigned the partition. */
     private record Holder(String memberId, int since) {}
 
     public Group(String name) {
@@ -65,7 +65,7 @@ public final class Group {
         return header;
     }
 
-    /** The last complete generation, if it is a classic group. */
+    /** The last completed generation of a classic group. */
     public Optional<ClassicGeneration> classic() {
         return classic;
     }
@@ -82,7 +82,7 @@ public final class Group {
         return shareMembers.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(shareMembers);
     }
 
-    /** The members of a consumer group whose coordinator assigns. */
+    /** The members of a consumer-protocol group. */
     public SortedMap<String, Member> members() {
         return Collections.unmodifiableSortedMap(members);
     }
@@ -91,12 +91,12 @@ public final class Group {
         return Optional.ofNullable(members.get(id));
     }
 
-    /** The id of the static member of this name, be it away or not. */
+    /** The ID of the static member with this instance ID, even if it has left temporarily. */
     public Optional<String> memberIdOf(String instanceId) {
         return Optional.ofNullable(instances.get(instanceId));
     }
 
-    /** A copy with some changes; the group itself stays as it is. */
+    /** A copy of the group with the changes applied. */
     public Group with(List<GroupRecord> changes) {
         Group copy = new Group(name);
         records().forEach(copy::apply);
@@ -116,33 +116,33 @@ public final class Group {
         return Collections.unmodifiableSortedMap(offsets);
     }
 
-    /** Offsets that wait for the end of their transactions. */
+    /** The pending transactional offsets. */
     public PendingOffsets pending() {
         return pending;
     }
 
-    /** The partitions that have an offset, or one that waits for the end of a transaction. */
+    /** The partitions with a committed or pending offset. */
     public Set<TopicPartition> partitions() {
         return pending.isEmpty() ? offsets().keySet() : PartitionSets.union(offsets.keySet(), pending.partitions());
     }
 
-    /** The member that has the partition or has yet to give it up. */
+    /** The member that owns the partition or is still revoking it. */
     public Optional<String> holderOf(TopicPartition partition) {
         return Optional.ofNullable(holders.get(partition)).map(Holder::memberId);
     }
 
     /**
-     * Whether a member has held a partition without a break since an epoch (KIP-1251).
+     * Whether a member has held a partition continuously since an epoch (KIP-1251).
      *
-     * <p>The epoch of an assignment is derived in replay and is not stored. After a restore from a snapshot it is the member's epoch in the
-     * snapshot, which refuses more and never less.
+     * <p>The epoch of an assignment is derived during replay, and is not stored. After loading a snapshot it is the member's epoch in that
+     * snapshot, which can only reject more commits.
      */
     public boolean hasHeldSince(String memberId, TopicPartition partition, int epoch) {
         Holder holder = holders.get(partition);
         return holder != null && holder.memberId.equals(memberId) && holder.since <= epoch;
     }
 
-    /** Whether there is no such group. */
+    /** Whether the group does not exist. */
     public boolean isVoid() {
         return members.isEmpty()
                 && targets.isEmpty()
@@ -154,12 +154,12 @@ public final class Group {
                 && header.equals(GroupHeader.NONE);
     }
 
-    /** Whether its name is longer than any that people give. */
+    /** Whether the name is unusually long. */
     public boolean hasLongName() {
         return name.length() > USUAL_NAME;
     }
 
-    /** Characters of its name beyond those of usual names, in all records that lead to this state: each of them has the name. */
+    /** The characters by which the name exceeds a typical one, summed over the group's records, since each repeats it. */
     public long excess() {
         long records = isVoid()
                 ? 0
@@ -176,17 +176,17 @@ public final class Group {
         return stable ? GroupState.STABLE : GroupState.RECONCILING;
     }
 
-    /** The estimated heap of the group; 0 when there is no such group. */
+    /** The group's estimated heap size; 0 if it does not exist. */
     public long bytes() {
         return isVoid() ? 0 : bytesWhenEmpty() + bytes + pending.bytes();
     }
 
-    /** The estimated heap of the group without members and offsets. */
+    /** The group's estimated heap size without members or offsets. */
     public long bytesWhenEmpty() {
         return HeapSize.ofEmptyGroup(name);
     }
 
-    /** The bytes of heap that a change would add. The end of a transaction adds none. */
+    /** The heap growth from a change, in bytes. Ending a transaction adds none. */
     public long growthBy(GroupRecord change) {
         return switch (change) {
             case GroupRecord.Offset(var _, var partition, var offset) -> growthBy(partition, offset.orElse(null));
@@ -250,7 +250,7 @@ public final class Group {
         }
     }
 
-    /** The records that make this state of nothing. */
+    /** The records that rebuild this state from scratch. */
     public List<GroupRecord> records() {
         List<GroupRecord> all = new ArrayList<>();
         if (!header.equals(GroupHeader.NONE)) {
@@ -281,7 +281,7 @@ public final class Group {
         holders.computeIfPresent(partition, (_, holder) -> holder.memberId.equals(memberId) ? null : holder);
     }
 
-    /** A partition keeps the epoch of its assignment until the member has given it up, or has been away. */
+    /** A partition keeps its assignment epoch until the member has revoked it or left temporarily. */
     private Map<TopicPartition, Holder> holdersFor(String memberId, Member next) {
         Set<TopicPartition> assignedBefore = member(memberId)
                 .filter(before -> !before.isAway())
@@ -299,7 +299,7 @@ public final class Group {
         return present != null && present.memberId.equals(fresh.memberId) ? present : fresh;
     }
 
-    // An Optional that is present replaces, an empty one removes.
+    // A present value replaces the entry, and an empty one removes it.
     private static <K, V> void put(Map<K, V> map, K key, Optional<V> value) {
         value.ifPresentOrElse(v -> map.put(key, v), () -> map.remove(key));
     }

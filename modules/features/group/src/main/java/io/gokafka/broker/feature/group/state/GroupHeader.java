@@ -7,22 +7,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What concerns a group as a whole. The target assignment is computed in the decision that changes the epoch, so it
- * needs no epoch of its own (KIP-848 lets the two differ).
+ * Group-wide state. The target assignment is computed in the decision that changes the epoch, so it needs no epoch of its own, although
+ * KIP-848 allows one.
  *
- * @param epoch counts the changes of members, of their topics and of the topics' partitions; 0 before the first
- * @param emptySince when the last member left, milliseconds since 1970; 0 with members, or when there never was one
- * @param partitionCounts the topics that the members want and that exist, with the partition counts that the target is
- *     made for
- * @param topics which topics the names in targets and assignments stand for; a deleted topic stays until no member holds a partition
- *     of it. Empty before the feature level that keeps them
+ * @param epoch counts changes to the members, their subscriptions and the topics' partitions; initially 0
+ * @param emptySince when the last member left, in epoch milliseconds; 0 if the group has members or never had any
+ * @param partitionCounts the subscribed topics that exist, with the partition counts that the target was computed for
+ * @param topics the topics that the names in targets and assignments refer to. A deleted topic stays until no member holds any of its
+ *     partitions. Empty in a version 1 record
  */
 public record GroupHeader(
         int epoch, long emptySince, SortedMap<String, Integer> partitionCounts, Map<String, TopicMark> topics) {
-    /** Of a group that never had a member. */
+    /** The header of a group that has never had a member. */
     public static final GroupHeader NONE = new GroupHeader(0, 0, new TreeMap<>());
 
-    /** Stands for the topics while targets are yet to be written: no topic has this name, so the group is outdated. */
+    /** Replaces the topics while some targets are unwritten. No topic has this name, so the group counts as outdated. */
     private static final SortedMap<String, Integer> UNFINISHED = new TreeMap<>(Map.of("", 0));
 
     public GroupHeader {
@@ -30,12 +29,12 @@ public record GroupHeader(
         topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));
     }
 
-    /** Without the ids of topics. */
+    /** A header without topic IDs. */
     public GroupHeader(int epoch, long emptySince, SortedMap<String, Integer> partitionCounts) {
         this(epoch, emptySince, partitionCounts, Map.of());
     }
 
-    /** The same, of a group that has yet to get some of its targets; see {@code PartialRebalance}. */
+    /** This header, marked as still missing some targets; see {@code PartialRebalance}. */
     public GroupHeader unfinished() {
         return new GroupHeader(epoch, emptySince, UNFINISHED, topics);
     }
@@ -44,7 +43,7 @@ public record GroupHeader(
         return partitionCounts.equals(UNFINISHED);
     }
 
-    /** Whether members have yet to give up a topic that the target lacks. */
+    /** Whether members must still revoke a topic that is not in the target. */
     public boolean awaitsRevocation() {
         return topics.size() > partitionCounts.size();
     }

@@ -5,38 +5,35 @@ import io.gokafka.broker.feature.group.classic.ClassicGeneration;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/**
- * A change of a group, as it is stored; an empty value removes what the rest names. {@link GroupRecordCodec} has the
- * bytes.
- */
+/** A stored change to a group. An empty value removes what the other components identify. {@link GroupRecordCodec} defines the format. */
 public sealed interface GroupRecord {
     /** The group that changes. */
     String group();
 
-    /** Where the group goes on reading a partition; drops the offsets of the partition that wait for the end of a transaction. */
+    /** A committed offset. It also drops the partition's pending offsets. */
     record Offset(String group, TopicPartition partition, Optional<StoredOffset> offset) implements GroupRecord {}
 
-    /** An offset that waits for the end of a transaction; it takes the place of an earlier one of the same producer. */
+    /** A pending transactional offset, which replaces any earlier one from the same producer. */
     record Pending(String group, TopicPartition partition, PendingOffset offset) implements GroupRecord {}
 
     /**
-     * A transaction has ended: the offsets that wait for it take effect, or are dropped.
+     * The end of a transaction, which applies or drops its pending offsets.
      *
-     * @param producerId its producer
+     * @param producerId the transaction's producer
      * @param producerEpoch the producer's epoch from now on
-     * @param transaction the transaction's number; 0 for whichever is open
+     * @param transaction the transaction's number, or 0 for whichever is open
      * @param commits whether the offsets take effect
      */
     record End(String group, long producerId, short producerEpoch, long transaction, boolean commits)
             implements GroupRecord {}
 
-    /** The group as a whole. */
+    /** The group-wide state. */
     record Header(String group, Optional<GroupHeader> header) implements GroupRecord {}
 
-    /** A member and what it has. */
+    /** A member and its current assignment. */
     record Membership(String group, String memberId, Optional<Member> member) implements GroupRecord {}
 
-    /** What a member shall have. */
+    /** A member's target assignment. */
     record Target(String group, String memberId, Optional<SortedSet<TopicPartition>> partitions)
             implements GroupRecord {}
 

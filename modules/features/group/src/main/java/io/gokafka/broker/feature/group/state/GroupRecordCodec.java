@@ -9,8 +9,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a {@link GroupRecord}. Numbers are zigzag varints, texts UTF-8 behind their length in bytes, lists
- * behind their count.
+ * Encodes a {@link GroupRecord}. Numbers are zigzag varints. Strings are UTF-8, prefixed with their length in bytes, and
+ * lists are prefixed with their count.
  *
  * <pre>
  * key     type, group, then by type
@@ -24,23 +24,22 @@ import org.jspecify.annotations.Nullable;
  *   8     share    -
  *   9     sharer   member id
  *   10    fence    -
- * value   version (1 unless said), then by type; null removes what the key names
+ * value   version (1 unless noted), then by type; null removes what the key names
  *   1     offset   see {@link OffsetCodec}
  *   2     header   see {@link HeaderCodec}
  *   3     member   see {@link MemberCodec}
  *   4     target   partitions
  *   5     classic  see {@link ClassicCodec}
- *   6     pending  producer epoch, transaction, and the value of an offset (type 1) behind its length
+ *   6     pending  producer epoch, transaction, and the length-prefixed value of an offset (type 1)
  *   7     end      producer epoch, transaction, 1 if it commits, else 0
  *   8     share    epoch
  *   9     sharer   see {@link ShareMember}
  *   10    fence    -
- * partitions       [topic, [distance to the partition before, the first to 0]]
+ * partitions       [topic, [delta from the previous partition, or from 0]]
  * </pre>
  *
- * <p>An end depends on what was written before it, so the log cannot be compacted
- * by keys. A type or version that is not known is refused: a
- * replica that skipped it would drift away from the others.
+ * <p>An end record depends on earlier records, so the log cannot be compacted by key. An unknown type or version is rejected, because a
+ * replica that skipped it would diverge.
  */
 public final class GroupRecordCodec {
     private static final int OFFSET = 1;
@@ -97,7 +96,7 @@ public final class GroupRecordCodec {
         };
     }
 
-    /** Throws a {@link RuntimeException} when the bytes are none that {@link #encode} makes. */
+    /** Throws a {@link RuntimeException} if the bytes are not a valid record. */
     public static GroupRecord decode(byte[] keyBytes, byte @Nullable [] value) {
         ByteReader key = new ByteReader(keyBytes);
         int type = key.integer();

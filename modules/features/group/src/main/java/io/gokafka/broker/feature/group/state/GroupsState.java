@@ -28,13 +28,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All groups of one partition of {@code __consumer_offsets}.
+ * All groups in one partition of {@code __consumer_offsets}.
  *
- * <p>The image is a version (1), a count, and so many records as key and value, each behind its length: what a
- * compacted log would hold. {@code GroupRecordCodec} describes the records.
+ * <p>A snapshot holds what a compacted log would: a version (1), a record count, and each record's length-prefixed key and value. {@code
+ * GroupRecordCodec} describes the records.
  *
- * <p>Threading: one thread, as {@link ReplicatedState} says; what its methods return are views, to be used by that
- * thread.
+ * <p>Threading: single-threaded, like every {@link ReplicatedState}. The methods return views, which must stay on that thread.
  */
 public final class GroupsState implements BudgetedState {
     private static final int IMAGE_VERSION = 1;
@@ -44,12 +43,12 @@ public final class GroupsState implements BudgetedState {
     private final Shared<TopicPartition> partitions = new Shared<>();
     private final Shared<Optional<TopicMark>> marks = new Shared<>();
 
-    /** Which groups have offsets that wait for the end of a transaction, by its producer. */
+    /** The groups with pending offsets, by producer ID. */
     private final Map<Long, SortedSet<String>> waiting = new HashMap<>();
 
     private final SortedSet<String> fenced = new TreeSet<>();
 
-    /** See {@link Group#excess}; of all groups. */
+    /** The sum of {@link Group#excess} over all groups. */
     private long excess;
 
     /** An empty state without a memory limit. */
@@ -67,7 +66,7 @@ public final class GroupsState implements BudgetedState {
         return memory;
     }
 
-    /** Lets a client use a group. Throws as {@link StateBudget#admit} when the group is new. */
+    /** Checks that a client may use a group. For a new group, throws like {@link StateBudget#admit}. */
     public void admit(String group, RequestContext client) {
         if (!groups.containsKey(group)) {
             memory.budget().admit("group", group, client);
@@ -79,7 +78,7 @@ public final class GroupsState implements BudgetedState {
         memory.checkGrowth("group", group, bytes);
     }
 
-    /** {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the record. */
+    /** {@inheritDoc} Throws {@link IllegalStateException} if the record is unreadable. */
     @Override
     public void replay(Record record) {
         GroupRecord change;
@@ -93,7 +92,7 @@ public final class GroupsState implements BudgetedState {
 
     @Override
     public byte[] image() {
-        // Group by group, because one growing buffer would take up to three times the size of the image.
+        // Encode each group separately, because one growing buffer would take up to three times the snapshot's size.
         List<byte[]> parts = new ArrayList<>();
         long count = fenced.size();
         for (Group group : groups.values()) {
@@ -118,10 +117,7 @@ public final class GroupsState implements BudgetedState {
         return part.toBytes();
     }
 
-    /**
-     * {@inheritDoc} Throws {@link IllegalStateException} when it does not understand the image; the state is as before
-     * then.
-     */
+    /** {@inheritDoc} Throws {@link IllegalStateException}, leaving the state unchanged, if the snapshot is unreadable. */
     @Override
     public void restore(byte[] image) {
         try {
@@ -137,7 +133,7 @@ public final class GroupsState implements BudgetedState {
         read(image, this::apply);
     }
 
-    /** The group, or an empty one that belongs to no state when there is no such group. */
+    /** The group, or a detached empty one if it does not exist. */
     public Group group(String name) {
         Group group = groups.get(name);
         return group == null ? new Group(name) : group;
@@ -147,12 +143,12 @@ public final class GroupsState implements BudgetedState {
         return Collections.unmodifiableCollection(groups.values());
     }
 
-    /** The names of the groups that have offsets which wait for the end of a producer's transaction. */
+    /** The names of the groups with pending offsets from a producer. */
     public Set<String> groupsWaitingFor(long producerId) {
         return Collections.unmodifiableSet(waiting.getOrDefault(producerId, Collections.emptySortedSet()));
     }
 
-    /** The names of all groups with offsets that wait for the end of a transaction. */
+    /** The names of all groups with pending offsets. */
     public Set<String> groupsWaiting() {
         return waiting.values().stream().flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
     }
@@ -162,7 +158,7 @@ public final class GroupsState implements BudgetedState {
         return Collections.unmodifiableSet(fenced);
     }
 
-    /** What long names take, as {@link Group#excess} counts it. */
+    /** The total cost of long names; see {@link Group#excess}. */
     public long excess() {
         return excess;
     }
@@ -200,7 +196,7 @@ public final class GroupsState implements BudgetedState {
         }
     }
 
-    /** The same change, with objects that other groups have as well. */
+    /** The same change, with its values interned. */
     private GroupRecord compact(Group group, GroupRecord change) {
         return switch (change) {
             case GroupRecord.Offset(var _, var partition, var offset) ->

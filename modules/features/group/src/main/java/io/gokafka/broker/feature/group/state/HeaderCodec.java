@@ -14,7 +14,7 @@ import java.util.SortedMap;
  *
  * <pre>
  * version 1  epoch, empty since, [topic, partition count]
- * version 2  also [place of the topic in that list, or -1 and the topic; the topic's id; index of the metadata]
+ * version 2  also [index of the topic in that list, or -1 and the topic; the topic's id; metadata index]
  * </pre>
  */
 final class HeaderCodec {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates the bytes of heap that the parts of a group take. A character counts as two bytes, and an absent part as none. */
+/** Estimates the heap size of a group's parts in bytes. A character counts as two bytes, and an absent part as zero. */
 public final class HeapSize {
     private static final int GROUP = 450;
     private static final int OFFSET = 104;
@@ -58,7 +58,7 @@ public final class HeapSize {
         return target == null ? 0 : HEADER + text(memberId) + partitions(target);
     }
 
-    /** A member's partitions also stand in the group's index of holders, and in the member's session. */
+    /** A member's partitions also appear in the group's index of owners, and in its session. */
     static long ofMember(String id, @Nullable Member member) {
         if (member == null) {
             return 0;

@@ -3,11 +3,11 @@ package io.gokafka.broker.feature.group.state;
 import java.util.Optional;
 
 /**
- * Who a member is.
+ * A member's identity.
  *
- * @param clientId what it calls itself, for people
- * @param remote its address, for people
- * @param instanceId its name when it is static: another process may come back under it (KIP-345)
- * @param rack where it is, for people
+ * @param clientId its client ID, for display
+ * @param remote its address, for display
+ * @param instanceId the instance ID of a static member, under which another process may return (KIP-345)
+ * @param rack its rack, for display
  */
 public record Identity(String clientId, String remote, Optional<String> instanceId, Optional<String> rack) {}

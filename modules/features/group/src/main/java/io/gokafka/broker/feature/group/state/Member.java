@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * A member of a group. Nobody else is given a partition that is in {@code assigned} or {@code revoking}.
+ * A member of a consumer-protocol group. No other member gets a partition that is in {@code assigned} or {@code revoking}.
  *
- * @param who who it is
- * @param rebalanceTimeout how long it may take to give up partitions
- * @param wants what it wants
- * @param epoch the group's epoch that it has reached, or {@link GroupHeartbeat#LEAVE_FOR_A_MOMENT} while it is away
- * @param previousEpoch the one that it knew before; accepted as well, for an answer may be lost
- * @param assigned what it may have
- * @param revoking what it was told to give up and has not yet
- * @param classic what it needs besides when it speaks the classic protocol
+ * @param who its identity
+ * @param rebalanceTimeout how long it may take to revoke partitions
+ * @param wants its subscription
+ * @param epoch the group epoch that it has reached, or {@link GroupHeartbeat#LEAVE_FOR_A_MOMENT} while it is away
+ * @param previousEpoch its previous epoch, which is also accepted because a response may be lost
+ * @param assigned the partitions that it may read
+ * @param revoking the partitions that it has been told to revoke, but has not yet
+ * @param classic its additional state if it speaks the classic protocol
  */
 public record Member(
         Identity who,
@@ -33,7 +33,7 @@ public record Member(
         revoking = PartitionSets.copyOf(revoking);
     }
 
-    /** A member that has just joined and has nothing. */
+    /** A member that has just joined and has no partitions. */
     public static Member joining(Identity who, Duration rebalanceTimeout, Subscription wants) {
         return new Member(who, rebalanceTimeout, wants, 0, 0, PartitionSets.NONE, PartitionSets.NONE, Optional.empty());
     }
@@ -46,7 +46,7 @@ public record Member(
         return new Member(who, rebalanceTimeout, wants, epoch, previousEpoch, assigned, revoking, Optional.of(traits));
     }
 
-    /** The same state of reconciliation, with what a member says of itself when it joins. */
+    /** This member's reconciliation state, with the description from a new join. */
     public Member introducedAs(Member other) {
         return new Member(
                 other.who,
@@ -69,7 +69,7 @@ public record Member(
                 : new Member(who, rebalanceTimeout, wants, reached, known, assigned, revoking, classic);
     }
 
-    /** Left for a moment: it reads nothing, and what it was assigned waits for it. */
+    /** This member after it leaves temporarily. It reads nothing, but its assignment is reserved for it. */
     public Member away() {
         int nowhere = GroupHeartbeat.LEAVE_FOR_A_MOMENT;
         return new Member(who, rebalanceTimeout, wants, nowhere, nowhere, assigned, PartitionSets.NONE, classic);
@@ -79,12 +79,12 @@ public record Member(
         return epoch == GroupHeartbeat.LEAVE_FOR_A_MOMENT;
     }
 
-    /** Whether it has all that it shall have, and nothing else. */
+    /** Whether the member has exactly its target. */
     public boolean isStable(int groupEpoch, Set<TopicPartition> target) {
         return epoch == groupEpoch && revoking.isEmpty() && assigned.equals(target);
     }
 
-    /** Whether nobody else can have the partition. */
+    /** Whether the partition is unavailable to other members. */
     public boolean holds(TopicPartition partition) {
         return assigned.contains(partition) || revoking.contains(partition);
     }

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The bytes of a {@link Member}, behind their version.
+ * Encodes a {@link Member}, after its version.
  *
  * <pre>
  * 1   client id, remote, rebalance timeout in ms, [topic], epoch, previous epoch, assigned, revoking
- * 2   the same, then instance id?, rack?, pattern?, assignor?, and 0, or 1 and for one that speaks the classic
- *     protocol: session timeout in ms, [name, metadata]
- * ?   0 when there is none, else 1 and the text
+ * 2   the same, then instance id?, rack?, pattern?, assignor?, and 0, or 1 and for a classic-protocol
+ *     member: session timeout in ms, [name, metadata]
+ * ?   0 if absent, otherwise 1 and the string
  * </pre>
  */
 public final class MemberCodec {

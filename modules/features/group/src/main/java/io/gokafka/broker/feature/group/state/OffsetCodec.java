@@ -14,14 +14,14 @@ import java.util.UUID;
  * <pre>
  * version 1  offset, metadata, commit time
  * version 2  also the term
- * version 3  also the topic's id (16 bytes behind their count), index of the metadata
- * version 4  as version 3, for a copied offset
- * version 5  as version 3, then whether it is copied, and a count of pairs of integers that are no longer used,
+ * version 3  also the topic's id (16 bytes, length-prefixed), metadata index
+ * version 4  as version 3, for an imported offset
+ * version 5  as version 3, then whether it is imported, and a list of integer pairs that is ignored,
  *            for a restored offset
  * </pre>
  */
 public final class OffsetCodec {
-    /** The newest. */
+    /** The newest version. */
     public static final int VERSION = 5;
 
     private static final int WITH_TOPIC = 3;
@@ -30,7 +30,7 @@ public final class OffsetCodec {
 
     private OffsetCodec() {}
 
-    /** What is of no known topic is kept as it was stored. */
+    /** An offset without a topic ID keeps its old format. */
     public static ByteWriter write(StoredOffset stored) {
         CommittedOffset offset = stored.offset();
         int version = versionOf(stored);

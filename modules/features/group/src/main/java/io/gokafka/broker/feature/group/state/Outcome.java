@@ -4,11 +4,11 @@ import io.gokafka.broker.state.Decision;
 import java.util.List;
 
 /**
- * What a decision comes to, as values.
+ * The result of a decision.
  *
- * @param changes to append, all or none
- * @param answer to give once they are committed
- * @param <T> the type of the answer
+ * @param changes the records to append atomically
+ * @param answer the response once they are committed
+ * @param <T> the response type
  */
 public record Outcome<T>(List<GroupRecord> changes, T answer) {
     public Outcome {

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Algebra of immutable sets of partitions. */
+/** Operations on immutable sets of partitions. */
 public final class PartitionSets {
     public static final SortedSet<TopicPartition> NONE = Collections.emptySortedSet();
 

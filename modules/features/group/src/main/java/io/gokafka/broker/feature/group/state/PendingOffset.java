@@ -1,17 +1,17 @@
 package io.gokafka.broker.feature.group.state;
 
 /**
- * An offset that takes effect when the transaction in which it was committed does.
+ * An offset that takes effect when its transaction commits.
  *
- * @param producerId the producer of the transaction
+ * @param producerId the transaction's producer
  * @param producerEpoch its epoch
- * @param transaction the transaction's number: a later one of the producer has a higher number
+ * @param transaction the transaction's number, which increases with each transaction of the producer
  * @param offset the offset
  */
 public record PendingOffset(long producerId, short producerEpoch, long transaction, StoredOffset offset) {
     /**
-     * Whether an end covers this offset: the end of its transaction does, and the end of a later one. Stored records mean this in all
-     * versions, so the rule cannot change.
+     * Whether an end record covers this offset, which is true for the end of its own transaction or a later one. Stored records depend on
+     * this rule, so it cannot change.
      */
     public boolean isEndedBy(GroupRecord.End end) {
         return producerId == end.producerId()

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The offsets of one group that wait for the end of their transactions. Of several for one partition the one that was written last counts, as in
- * Apache Kafka, whichever transaction ends last: so an offset that takes effect drops those that were written before it.
+ * One group's pending transactional offsets. As in Apache Kafka, the offset written last for a partition wins, whichever transaction ends
+ * last. So an offset that takes effect drops those written before it.
  *
  * <p>Not thread-safe.
  */
 public final class PendingOffsets {
-    /** In the order in which they were written, of each producer one. */
+    /** In write order, with at most one per producer. */
     private final TreeMap<TopicPartition, List<PendingOffset>> byPartition = new TreeMap<>();
 
     private final Map<Long, Set<TopicPartition>> byProducer = new HashMap<>();
@@ -32,22 +32,22 @@ public final class PendingOffsets {
         return byPartition.isEmpty();
     }
 
-    /** How many there are. */
+    /** The number of pending offsets. */
     public int size() {
         return size;
     }
 
-    /** The estimated heap of these offsets. */
+    /** The estimated heap size of these offsets. */
     long bytes() {
         return bytes;
     }
 
-    /** The partitions that have any. */
+    /** The partitions with pending offsets. */
     public SortedSet<TopicPartition> partitions() {
         return Collections.unmodifiableSortedSet(byPartition.navigableKeySet());
     }
 
-    /** Those of a partition, in the order in which they were written. */
+    /** A partition's pending offsets, in write order. */
     public List<PendingOffset> of(TopicPartition partition) {
         return Collections.unmodifiableList(byPartition.getOrDefault(partition, List.of()));
     }
@@ -75,13 +75,13 @@ public final class PendingOffsets {
         return byProducer.getOrDefault(producerId, Set.of()).contains(partition);
     }
 
-    /** Whether some take effect, or are dropped, with this end. */
+    /** Whether this end record applies or drops any offset. */
     public boolean isEndedBy(GroupRecord.End end) {
         return byProducer.getOrDefault(end.producerId(), Set.of()).stream()
                 .anyMatch(p -> of(p).stream().anyMatch(offset -> offset.isEndedBy(end)));
     }
 
-    /** The producers that may have none any more after a change. */
+    /** The producers that a change may leave without pending offsets. */
     Set<Long> producersOf(GroupRecord change) {
         if (isEmpty() && !(change instanceof GroupRecord.Pending)) {
             return Set.of();
@@ -102,7 +102,7 @@ public final class PendingOffsets {
         return of(partition).stream().map(PendingOffset::producerId);
     }
 
-    /** Adds one; it takes the place of an earlier one of the producer. */
+    /** Adds an offset, replacing the producer's earlier one. */
     void put(TopicPartition partition, PendingOffset offset) {
         List<PendingOffset> all = byPartition.computeIfAbsent(partition, _ -> new ArrayList<>(1));
         size -= all.size();
@@ -114,7 +114,7 @@ public final class PendingOffsets {
         byProducer.computeIfAbsent(offset.producerId(), _ -> new HashSet<>()).add(partition);
     }
 
-    /** Drops all of a partition. */
+    /** Drops all of a partition's pending offsets. */
     void drop(TopicPartition partition) {
         if (has(partition)) {
             drop(partition, of(partition).size());
@@ -124,7 +124,7 @@ public final class PendingOffsets {
     /**
      * Ends a transaction.
      *
-     * @param committed is given the offsets that take effect
+     * @param committed receives the offsets that take effect
      */
     void end(GroupRecord.End end, BiConsumer<TopicPartition, StoredOffset> committed) {
         for (TopicPartition partition : List.copyOf(byProducer.getOrDefault(end.producerId(), Set.of()))) {
@@ -146,7 +146,7 @@ public final class PendingOffsets {
         }
     }
 
-    /** Drops the first ones of a partition. */
+    /** Drops a partition's oldest pending offsets. */
     private void drop(TopicPartition partition, int count) {
         for (int left = count; left > 0; left--) {
             remove(partition, 0);

@@ -11,14 +11,14 @@ import java.util.TreeSet;
 /**
  * A member of a share group. The components are stored in this order.
  *
- * @param clientId what the member calls itself, for people
- * @param remote the member's address, for people
- * @param rack the member's rack, for people
- * @param topics the topics that the member subscribes to; they may not exist yet
- * @param epoch the group's epoch that the member has reached
- * @param previousEpoch the epoch that the member knew before; accepted too, because an answer may be lost
- * @param assigned the partitions that the member was told to fetch from
- * @param topicIdHash a hash of the ids of the assigned topics. Kafka's clients fetch by id, so a recreated topic is a new assignment
+ * @param clientId its client ID, for display
+ * @param remote its address, for display
+ * @param rack its rack, for display
+ * @param topics the subscribed topics, which may not exist yet
+ * @param epoch the group epoch that it has reached
+ * @param previousEpoch its previous epoch, which is also accepted because a response may be lost
+ * @param assigned the partitions that it was told to fetch from
+ * @param topicIdHash a hash of the assigned topics' IDs. Kafka's clients fetch by ID, so a recreated topic is a new assignment
  */
 public record ShareMember(
         String clientId,

@@ -4,16 +4,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One object for values that are equal, as thousands of groups have offsets of the same partitions: their memory is most of what a group takes.
- * Not thread-safe.
+ * Interns equal values. Thousands of groups have offsets for the same partitions, and copies would dominate their memory. Not thread-safe.
  */
 public final class Shared<T> {
-    /** What is of no use any more goes with the rest now and then. */
+    /** Unused entries are dropped along with all others when this size is reached. */
     private static final int MAX_ENTRIES = 10_000;
 
     private final Map<T, T> known = new HashMap<>();
 
-    /** The object that stands for all that are equal to this one. */
+    /** The canonical instance of a value. */
     public T of(T value) {
         if (known.size() >= MAX_ENTRIES) {
             known.clear();

@@ -5,12 +5,12 @@ import io.gokafka.broker.coordinator.TopicMark;
 import java.util.Optional;
 
 /**
- * A committed offset, and of which topic.
+ * A committed offset and its topic.
  *
- * @param offset what was committed
- * @param topic the topic; empty when it was stored before topics were noted: it is of any topic of the name
- * @param isCopied whether an import has stored the offset. Such an offset has a topic
- * @param isRestored whether a restore has stored the offset. Such an offset has a topic
+ * @param offset the committed offset
+ * @param topic the topic; empty in the oldest formats, where the offset applies to any topic with that name
+ * @param isCopied whether an import stored the offset, in which case it has a topic
+ * @param isRestored whether a restore stored the offset, in which case it has a topic
  */
 public record StoredOffset(CommittedOffset offset, Optional<TopicMark> topic, boolean isCopied, boolean isRestored) {
 

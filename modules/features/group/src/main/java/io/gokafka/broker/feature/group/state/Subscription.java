@@ -7,23 +7,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a member wants.
+ * A member's subscription.
  *
- * @param topics the topics that it names; they may not exist yet
- * @param pattern the {@code TopicPattern} of more topics
- * @param assignor who shall assign; empty when it does not mind
+ * @param topics the topics that it names, which may not exist yet
+ * @param pattern a {@code TopicPattern} for further topics
+ * @param assignor the preferred assignor, if any
  */
 public record Subscription(SortedSet<String> topics, Optional<String> pattern, Optional<String> assignor) {
     public Subscription {
         topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
     }
 
-    /** Some topics by name. */
+    /** A subscription to topics by name. */
     public static Subscription to(Collection<String> topics) {
         return new Subscription(new TreeSet<>(topics), Optional.empty(), Optional.empty());
     }
 
-    /** Whether the same topics are wanted, whoever assigns. */
+    /** Whether both subscribe to the same topics, regardless of the assignor. */
     public boolean hasSameTopics(Subscription other) {
         return topics.equals(other.topics) && pattern.equals(other.pattern);
     }

@@ -1,6 +1,6 @@
 /**
- * What is stored of consumer groups: {@code GroupsState} holds the groups of one partition of {@code __consumer_offsets}, and changes only by the
- * {@code GroupRecord}s that are replayed.
+ * The stored state of consumer groups. {@code GroupsState} holds the groups of one {@code __consumer_offsets} partition, and changes only
+ * by replaying {@code GroupRecord}s.
  */
 @NullMarked
 package io.gokafka.broker.feature.group.state;

@@ -5,10 +5,10 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Logs and counts the members that a broker's coordinators remove for a timeout. All lines have one format, so the broker's log sums them up by
- * group when they are many.
+ * Logs and counts the members that a broker's coordinators remove after a timeout. All lines share one format, so that the broker's log can
+ * summarize a flood of them by group.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public final class MemberTimeouts {
     private static final System.Logger LOG = System.getLogger(MemberTimeouts.class.getName());
@@ -16,9 +16,9 @@ public final class MemberTimeouts {
     private final LongAdder count = new LongAdder();
 
     /**
-     * Notes the removal of one member.
+     * Records the removal of one member.
      *
-     * @param cause what the member did not do, such as {@code "sent no heartbeat"}
+     * @param cause what the member failed to do, such as {@code "sent no heartbeat"}
      */
     public void removed(String group, String member, String cause) {
         count.increment();
@@ -30,7 +30,7 @@ public final class MemberTimeouts {
                 cause);
     }
 
-    /** How many members were removed since the broker's start. */
+    /** The number of members removed since the broker started. */
     public long count() {
         return count.sum();
     }

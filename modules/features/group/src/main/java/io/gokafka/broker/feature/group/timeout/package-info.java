@@ -1,4 +1,4 @@
-/** Logs and counts the members that time out, for the groups of both protocols. */
+/** Logs and counts member timeouts for both group protocols. */
 @NullMarked
 package io.gokafka.broker.feature.group.timeout;
 

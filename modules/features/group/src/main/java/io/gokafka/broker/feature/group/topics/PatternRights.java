@@ -15,10 +15,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Limits a member's pattern to the topics that the member may describe. Only the coordinator's leader knows the members' logins, from their
- * heartbeats. The logins are not stored.
+ * Limits a member's pattern to the topics that it may describe. Logins are not stored, so only the leader knows them, from the members'
+ * heartbeats.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public final class PatternRights {
     private record Key(String group, String member) {}
@@ -32,12 +32,12 @@ public final class PatternRights {
         this.rights = rights;
     }
 
-    /** Notes who has sent the heartbeat of a member with a pattern. */
+    /** Records who sent the heartbeat of a member with a pattern. */
     public void heard(String group, String member, RequestContext caller) {
         callers.put(new Key(group, member), caller);
     }
 
-    /** Before a member's first heartbeat at this leader, the group's present topics count. So a new leader moves no partition. */
+    /** Until a member's first heartbeat reaches this leader, it sees the group's current topics, so a failover moves no partitions. */
     Predicate<String> visibleTo(Group group, String member) {
         RequestContext caller = callers.get(new Key(group.name(), member));
         if (caller == null) {
@@ -47,7 +47,7 @@ public final class PatternRights {
         return topic -> rights.has(caller, Right.topic(Operation.DESCRIBE, topic));
     }
 
-    /** Notes a member's new target, which may never be stored, and the topics that it was computed from. */
+    /** Records a member's new target, which may never be stored, and the topics that it was computed from. */
     public void assigning(String group, String member, Set<String> topics, Set<TopicPartition> target) {
         Key key = new Key(group, member);
         if (callers.containsKey(key)) {
@@ -61,7 +61,7 @@ public final class PatternRights {
         return callers.containsKey(key) && !Objects.equals(assignedFrom.get(key), Objects.hash(topics, target));
     }
 
-    /** Keeps only the members that pass a test of the group's name and the member's id. */
+    /** Keeps only the members that pass a test of the group name and member ID. */
     public void retain(BiPredicate<String, String> isMember) {
         callers.keySet().removeIf(key -> !isMember.test(key.group, key.member));
         assignedFrom.keySet().retainAll(callers.keySet());

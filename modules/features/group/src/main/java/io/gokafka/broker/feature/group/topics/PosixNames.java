@@ -5,19 +5,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Java's names for sets of ASCII letters, as {@code \p{Alpha}}, which RE2 writes {@code [[:alpha:]]}. Subscriptions of existing groups may have them.
+ * Translates Java's ASCII character classes, such as {@code \p{Alpha}}, into RE2's {@code [[:alpha:]]}. Stored subscriptions may contain
+ * them.
  *
  * <p>Threading: stateless.
  */
 public final class PosixNames {
-    /** An escape, which may be such a name, or the beginning or end of a set. */
+    /** An escape, which may be such a class, or a bracket that opens or closes a set. */
     private static final Pattern TOKEN = Pattern.compile(
             "\\\\([pP])\\{(Lower|Upper|Alpha|Digit|Alnum|Punct|Graph|Print|Blank|Cntrl|XDigit|Space|ASCII)}|\\\\.|\\[:\\^?\\w+:]|\\[\\^?]?|]",
             Pattern.DOTALL);
 
     private PosixNames() {}
 
-    /** The same pattern as RE2 writes it. */
+    /** The pattern in RE2 syntax. */
     public static String toRe2(String pattern) {
         Matcher token = TOKEN.matcher(pattern);
         StringBuilder out = new StringBuilder();

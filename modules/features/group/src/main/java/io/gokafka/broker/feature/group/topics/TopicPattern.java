@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A regular expression of topic names, in the syntax of RE2/J. Clients send it, so it must do no harm: RE2/J needs time in proportion to the
- * size of the compiled pattern and the length of the names, and both are bounded.
+ * A regular expression for topic names, in RE2/J syntax. It comes from clients, so its cost must be bounded: RE2/J takes time proportional
+ * to the size of the compiled pattern and the length of the names, and both are limited.
  *
  * <p>Threading: immutable.
  */
@@ -20,10 +20,10 @@ public final class TopicPattern {
     /** The longest pattern, in characters. */
     public static final int MAX_LENGTH = 1_024;
 
-    /** The largest compiled pattern, in instructions: plenty for a text of that length, but for large numbers in braces. */
+    /** The maximum size of a compiled pattern, in instructions. Only large repetition counts exceed it. */
     private static final int MAX_PROGRAM = 2_000;
 
-    /** Instructions times characters, for all names together: some seconds at the worst. */
+    /** The limit on instructions times the characters of all names, which is a few seconds at worst. */
     private static final long MAX_STEPS = 500_000_000L;
 
     private final Pattern pattern;
@@ -35,7 +35,7 @@ public final class TopicPattern {
     /**
      * Compiles a pattern.
      *
-     * @throws RequestException with {@code INVALID_REGULAR_EXPRESSION} when it is none, or too large
+     * @throws RequestException {@code INVALID_REGULAR_EXPRESSION} if it is invalid or too large
      */
     public static TopicPattern compile(String text) {
         if (text.length() > MAX_LENGTH) {
@@ -58,9 +58,9 @@ public final class TopicPattern {
     }
 
     /**
-     * The names that it matches as a whole, but none of the cluster's own topics.
+     * The names that match in full, excluding internal topics.
      *
-     * @throws RequestException with {@code INVALID_REGULAR_EXPRESSION} when that could take too long
+     * @throws RequestException {@code INVALID_REGULAR_EXPRESSION} if matching could take too long
      */
     public SortedSet<String> matching(Collection<String> names) {
         long characters = names.stream().mapToLong(String::length).sum();

@@ -26,17 +26,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The topics that subscriptions come to. Remembers what patterns match, for as long as the topics stay the same.
+ * Resolves subscriptions to topics. Caches pattern matches until the set of topics changes.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public final class Topics {
     private static final System.Logger LOG = System.getLogger(Topics.class.getName());
 
-    /** Patterns remembered; each costs the names that it matches. */
+    /** The maximum number of cached patterns. Each holds the names that it matches. */
     private static final int MAX_REMEMBERED = 1_000;
 
-    /** A match may take seconds. A coordinator waits for it, and so must not queue behind the requests of other clients. */
+    /** A match may take seconds and a coordinator waits for it, so it must not queue behind other clients' requests. */
     private static final CpuThreads PATTERNS = new CpuThreads("patterns of topics");
 
     private final TopicView view;
@@ -67,12 +67,12 @@ public final class Topics {
         return view.isCopy(topic);
     }
 
-    /** Whether what is stored is of a topic that is known to be deleted. */
+    /** Whether an offset belongs to a topic that is known to be deleted. */
     public boolean isGone(StoredOffset stored) {
         return stored.topic().filter(view::isGone).isPresent();
     }
 
-    /** The deleted topic that a name still stands for in a group's assignments. */
+    /** The deleted topic that a name still refers to in a group's assignments. */
     public Optional<TopicMark> deleted(Group group, String name) {
         return Optional.ofNullable(group.header().topics().get(name)).filter(view::isGone);
     }
@@ -82,7 +82,7 @@ public final class Topics {
         return view.isFilledByRestore(name);
     }
 
-    /** Whether a consumer group gets the topic only after the topic's restore. The group's members cannot have a position in that topic yet. */
+    /** Whether a consumer group is waiting for the topic's restore to finish. Its members cannot have a position in that topic yet. */
     public boolean awaitsRestore(Group group, String name) {
         return !group.members().isEmpty()
                 && view.isBeingRestored(name)
@@ -90,8 +90,8 @@ public final class Topics {
     }
 
     /**
-     * The header of a group with these members. A topic that was created again is left out until no member holds a partition of the deleted
-     * topic: clients keep their position in a partition that is not revoked, and would skip the new topic's first records.
+     * The header for a group with these members. A recreated topic is omitted until no member holds a partition of the deleted one, because
+     * clients keep their position in a partition that is not revoked, and would skip the new topic's first records.
      */
     public GroupHeader header(Group group, Map<String, Member> members, int epoch, long emptySince) {
         SortedMap<String, Integer> counts = partitionCounts(group, members);
@@ -117,12 +117,12 @@ public final class Topics {
                 .collect(Collectors.toSet());
     }
 
-    /** The topics that exist; the same object as long as nothing has changed. */
+    /** The existing topics. Returns the same instance until something changes. */
     public Set<String> names() {
         return view.names();
     }
 
-    /** All topics that are wanted, by name or by pattern; those named may not exist. */
+    /** All topics in a subscription, by name or by pattern. The named ones may not exist. */
     public SortedSet<String> wanted(Subscription subscription) {
         if (subscription.pattern().isEmpty()) {
             return subscription.topics();
@@ -144,7 +144,7 @@ public final class Topics {
         return all;
     }
 
-    /** Whether a member with a pattern may have gained or lost a topic since the group's target was computed, as by a change of ACLs. */
+    /** Whether a member with a pattern may have gained or lost a topic since the target was computed, for example through an ACL change. */
     public boolean mayMatchesHaveChanged(Group group) {
         return group.members().entrySet().stream()
                 .filter(each -> each.getValue().wants().pattern().isPresent())
@@ -156,12 +156,15 @@ public final class Topics {
                 });
     }
 
-    /** Throws {@link RequestException} with {@code INVALID_REGULAR_EXPRESSION} when a pattern cannot be matched. */
+    /** Throws {@link RequestException} with {@code INVALID_REGULAR_EXPRESSION} if the pattern cannot be matched. */
     public void check(Subscription subscription) {
         subscription.pattern().ifPresent(pattern -> match(pattern, view.names()));
     }
 
-    /** The topics that members want and that exist, with their partition counts. A topic is left out until its restore has imported the offsets and has ended. */
+    /**
+     * The subscribed topics that exist, with their partition counts. A topic is omitted until its restore, including the offsets, has
+     * finished.
+     */
     private SortedMap<String, Integer> partitionCounts(Group group, Map<String, Member> members) {
         SortedSet<String> wanted = new TreeSet<>();
         members.forEach((id, member) -> wanted.addAll(assignable(group, id, member.wants())));
@@ -171,7 +174,7 @@ public final class Topics {
         return counts;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the view promises the same object as long as nothing has changed
+    @SuppressWarnings("ReferenceEquality") // the view returns the same instance until something changes
     private synchronized SortedSet<String> matching(String pattern) {
         Set<String> names = view.names();
         if (names != matchedNames || matches.size() >= MAX_REMEMBERED) {
@@ -185,13 +188,13 @@ public final class Topics {
         return PATTERNS.call(List.of(), () -> TopicPattern.compile(pattern).matching(names));
     }
 
-    /** A pattern that was good when its member brought it: too many topics by now are a reason to match none of them. */
+    /** For a pattern that was valid when the member subscribed. If there are now too many topics, it matches none. */
     private static SortedSet<String> matching(String pattern, Set<String> names) {
         try {
             return match(pattern, names);
         } catch (RequestException e) {
             if (e.code() != ErrorCode.INVALID_REGULAR_EXPRESSION) {
-                throw e; // no answer is not "no topics"
+                throw e; // a failure must not be mistaken for "no topics"
             }
             LOG.log(
                     System.Logger.Level.WARNING,

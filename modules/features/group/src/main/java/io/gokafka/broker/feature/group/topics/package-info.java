@@ -1,6 +1,4 @@
-/**
- * Which topics a subscription means: names, and patterns that clients send.
- */
+/** Resolves subscriptions, by name or by pattern, to topics. */
 @NullMarked
 package io.gokafka.broker.feature.group.topics;
 
