@@ -2,6 +2,7 @@ package io.gokafka.broker.feature.schedule;
 
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -13,19 +14,18 @@ final class RecentRefusals {
     private static final Duration SHOWN_FOR = Duration.ofMinutes(10);
     private static final int MAX_PARTITIONS = 1000;
 
-    private record Refusal(String message, long atNanos) {}
+    private record Refusal(String message, Deadline shownUntil) {}
 
     private final SequencedMap<TopicPartition, Refusal> last = new LinkedHashMap<>();
-    private long nextLogNanos = System.nanoTime();
+    private Deadline nextLog = Deadline.in(Duration.ZERO);
 
     synchronized void note(TopicPartition partition, RequestException refusal) {
-        long now = System.nanoTime();
-        last.putLast(partition, new Refusal(refusal.failure().message(), now));
+        last.putLast(partition, new Refusal(refusal.failure().message(), Deadline.in(SHOWN_FOR)));
         if (last.size() > MAX_PARTITIONS) {
             last.pollFirstEntry();
         }
-        if (now - nextLogNanos >= 0) {
-            nextLogNanos = now + LOG_INTERVAL.toNanos();
+        if (nextLog.passed()) {
+            nextLog = Deadline.in(LOG_INTERVAL);
             LOG.log(System.Logger.Level.WARNING, "{0}", refusal.getMessage());
         }
     }
@@ -33,6 +33,6 @@ final class RecentRefusals {
     /** The message of a partition's last refusal; empty without a recent refusal. */
     synchronized String of(TopicPartition partition) {
         Refusal refusal = last.get(partition);
-        return refusal == null || System.nanoTime() - refusal.atNanos() > SHOWN_FOR.toNanos() ? "" : refusal.message();
+        return refusal == null || refusal.shownUntil().passed() ? "" : refusal.message();
     }
 }

@@ -13,6 +13,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.request.Kernel;
 import io.gokafka.broker.state.Decision;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,12 +65,12 @@ final class RegistryLeader {
     <R extends Response> R apply(Request<R> request, RequestContext context, Action<R> action)
             throws InterruptedException {
         boolean mayPassOn = !kernel.leader().isBroker(context);
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 return attempt(request, mayPassOn, action);
             } catch (RequestException e) {
-                if (!mayPassOn || !isWorthAnotherTry(request, e.code()) || System.nanoTime() - deadline > 0) {
+                if (!mayPassOn || !isWorthAnotherTry(request, e.code()) || deadline.passed()) {
                     throw e.code() == ErrorCode.NOT_LEADER ? noLeader() : e;
                 }
             }

@@ -11,6 +11,7 @@ import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.feature.contract.ShareGroupConfig;
 import io.gokafka.broker.feature.share.ShareSessionHandler.Acknowledged;
 import io.gokafka.broker.thread.WakeUp;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,9 +109,10 @@ final class FetchAttempt {
             for (CompletableFuture<Acknowledged> each : acknowledged.values()) {
                 var _ = each.get();
             }
-            long proofStart = System.nanoTime();
+            Deadline proofDeadline = Deadline.in(PROOF_WAIT);
+            Deadline locksDeadline = Deadline.in(LOCKS_WAIT);
             for (Part part : parts) {
-                awaitProof(part, proofStart);
+                awaitProof(part, proofDeadline, locksDeadline);
             }
             if (Thread.interrupted()) {
                 throw new InterruptedException();
@@ -304,14 +306,14 @@ final class FetchAttempt {
         }
     }
 
-    private void awaitProof(Part part, long since) throws InterruptedException {
+    private void awaitProof(Part part, Deadline proofDeadline, Deadline locksDeadline) throws InterruptedException {
         if (part.barrier == null || part.queue == null) {
             return;
         }
-        long deadline = since + (part.queue.isOrdered() ? LOCKS_WAIT : PROOF_WAIT).toNanos();
+        Deadline deadline = part.queue.isOrdered() ? locksDeadline : proofDeadline;
         boolean isProven;
         try {
-            var _ = services.kernel().caller().await(part.barrier, Duration.ofNanos(deadline - System.nanoTime()));
+            var _ = services.kernel().caller().await(part.barrier, deadline.remaining());
             isProven = part.queue.isOpen();
         } catch (RequestException e) {
             isProven = false;

@@ -13,6 +13,7 @@ import io.gokafka.broker.coordinator.CoordinatorRuntime;
 import io.gokafka.broker.partition.write.TransactionCheck;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ public final class TransactionQuestions implements TransactionCheck {
     }
 
     private JoinTransaction.Result ask(JoinTransaction request) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 return askOnce(request);
@@ -89,7 +90,7 @@ public final class TransactionQuestions implements TransactionCheck {
                 if (!isMisled(e)) {
                     throw e;
                 }
-                if (System.nanoTime() - deadline > 0) {
+                if (deadline.passed()) {
                     throw new RequestException(
                             ErrorCode.UNAVAILABLE,
                             "the coordinator for producer '" + Printable.text(request.transactionalId())

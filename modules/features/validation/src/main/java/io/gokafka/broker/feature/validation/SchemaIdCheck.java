@@ -15,6 +15,7 @@ import io.gokafka.broker.feature.validation.UsedSchemas.Use;
 import io.gokafka.broker.partition.write.AppendCheck;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -65,15 +66,14 @@ final class SchemaIdCheck implements AppendCheck {
     private final class Run {
         private final String topic;
         private final SchemaDemands demands;
-        private final Duration timeout;
-        private final long began = System.nanoTime();
+        private final Deadline deadline;
         private UsedSchemas used;
 
         Run(String topic, SchemaDemands demands, UsedSchemas used, Duration timeout) {
             this.topic = topic;
             this.demands = demands;
             this.used = used;
-            this.timeout = timeout;
+            this.deadline = Deadline.in(timeout);
         }
 
         void checkAll() {
@@ -148,7 +148,7 @@ final class SchemaIdCheck implements AppendCheck {
         }
 
         private DescribeSchema.Result ask(Use use, LookUp lookUp) {
-            if (System.nanoTime() - began > timeout.toNanos()) {
+            if (deadline.passed()) {
                 throw noAnswer("the request timed out");
             }
             Optional<DescribeSchema.Result> answer;

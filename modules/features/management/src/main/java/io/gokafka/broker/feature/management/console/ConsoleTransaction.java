@@ -21,6 +21,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.request.TransactionRef;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -107,12 +108,12 @@ final class ConsoleTransaction implements AutoCloseable {
 
     /** The coordinator may still be ending the earlier transaction. */
     private static <R extends Response> R ask(Call call, Request<R> request) throws InterruptedException {
-        long deadline = System.nanoTime() + STEP_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(STEP_TIMEOUT);
         while (true) {
             try {
                 return call.ask(request);
             } catch (RequestException e) {
-                if (e.code() != ErrorCode.CONCURRENT_TRANSACTIONS || System.nanoTime() - deadline > 0) {
+                if (e.code() != ErrorCode.CONCURRENT_TRANSACTIONS || deadline.passed()) {
                     throw e;
                 }
             }

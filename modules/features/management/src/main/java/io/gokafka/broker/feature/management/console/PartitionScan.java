@@ -10,6 +10,7 @@ import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.CpuThreads;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +35,8 @@ final class PartitionScan {
     private final RecordDecoder decoder;
     private final int partition;
     private final List<OffsetGap> gaps;
-    private final long nanos;
-    private final long deadline;
+    private final Duration time;
+    private final Deadline deadline;
     private final List<RecordView> found = new ArrayList<>();
     private long offset;
     private long start;
@@ -53,8 +54,9 @@ final class PartitionScan {
         this.partition = partition;
         this.gaps = call.offsetGaps(new TopicPartition(call.name(), partition));
         this.offset = offset;
-        this.nanos = nanos;
-        deadline = System.nanoTime() + nanos;
+        time = Duration.ofNanos(nanos);
+        // Reading without a search gets more time, so that its pages are full and in order.
+        deadline = Deadline.in(time.plusNanos(query.search().findsAll() ? Scan.STEP_NANOS : 0));
         span = query.limit();
     }
 
@@ -67,7 +69,7 @@ final class PartitionScan {
                     continue;
                 }
                 boolean hasMore = offset != before && (query.isBackward() ? offset > start : offset < end);
-                if (!hasMore || found.size() == query.limit() || isLate()) {
+                if (!hasMore || found.size() == query.limit() || deadline.passed()) {
                     return;
                 }
                 span = Math.min(Integer.MAX_VALUE, bytes < MAX_FETCH_BYTES ? 4 * span : span + span / 4 + 1);
@@ -97,11 +99,6 @@ final class PartitionScan {
     /** The offsets from a cursor to the partition's end. */
     long after(long cursor) {
         return OffsetGap.countOutside(gaps, cursor, end);
-    }
-
-    /** Plain reading gets more time, so that its pages are full and in order. */
-    private boolean isLate() {
-        return System.nanoTime() - deadline > (query.search().findsAll() ? Scan.STEP_NANOS : 0);
     }
 
     /** False when the fetch has to be repeated at a later offset, or with more bytes. */
@@ -154,7 +151,7 @@ final class PartitionScan {
     }
 
     private void take(FetchedRecords records) {
-        long until = System.nanoTime() + nanos; // what was fetched gets time of its own
+        Deadline until = Deadline.in(time); // what was fetched gets time of its own
         Optional<Record> waiting = compute(() -> take(records.next(), records, until));
         while (waiting.isPresent()) {
             Record record = waiting.get();
@@ -164,7 +161,7 @@ final class PartitionScan {
     }
 
     /** Stops at a record whose schema has to be fetched, and returns that record. */
-    private Optional<Record> take(@Nullable Record first, FetchedRecords records, long until) {
+    private Optional<Record> take(@Nullable Record first, FetchedRecords records, Deadline until) {
         for (Record record = first; record != null; record = records.next()) {
             Optional<Record> shown = query.shown().apply(record);
             if (shown.isPresent() && !decoder.isLoaded(shown.get())) {
@@ -172,7 +169,7 @@ final class PartitionScan {
             }
             shown.ifPresent(each -> search(each, records.isTransactional()));
             offset = query.isBackward() ? record.offset() : record.offset() + 1;
-            if (found.size() == query.limit() || (System.nanoTime() - until > 0 && isLate())) {
+            if (found.size() == query.limit() || (until.passed() && deadline.passed())) {
                 return Optional.empty();
             }
         }

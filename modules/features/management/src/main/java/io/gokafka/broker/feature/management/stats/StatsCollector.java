@@ -15,6 +15,7 @@ import io.gokafka.broker.metadata.MetadataAccess;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.ClusterDirectory;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -37,7 +38,7 @@ public final class StatsCollector {
     private static final System.Logger LOG = System.getLogger(StatsCollector.class.getName());
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(3);
-    private static final long WATCHED_NANOS = Duration.ofMinutes(2).toNanos();
+    private static final Duration WATCHED_FOR = Duration.ofMinutes(2);
     private static final int UNWATCHED_FACTOR = 8;
 
     /** Where the readings come from. */
@@ -63,7 +64,7 @@ public final class StatsCollector {
     private volatile ClusterStats latest = ClusterStats.NONE;
     private volatile long intervalNanos = ClusterStats.NONE.interval().toNanos();
     private volatile long madeAt = System.nanoTime();
-    private volatile long watchedUntil = madeAt;
+    private volatile Deadline watchedUntil = Deadline.in(Duration.ZERO);
     private volatile boolean isOutdated = true;
 
     /** Unless {@code always}, polls only while someone is watching. */
@@ -79,7 +80,7 @@ public final class StatsCollector {
 
     /** The latest snapshot, without waiting. */
     public ClusterStats latest() {
-        watchedUntil = System.nanoTime() + WATCHED_NANOS;
+        watchedUntil = Deadline.in(WATCHED_FOR);
         worker.wake();
         return latest;
     }
@@ -122,7 +123,7 @@ public final class StatsCollector {
     }
 
     private void pass() throws InterruptedException {
-        boolean isWatched = System.nanoTime() - watchedUntil < 0;
+        boolean isWatched = !watchedUntil.passed();
         if (isWatched ? !(isOutdated || isDue(1)) : !(always && isDue(UNWATCHED_FACTOR))) {
             return;
         }

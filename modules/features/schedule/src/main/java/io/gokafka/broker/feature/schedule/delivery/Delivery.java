@@ -13,6 +13,7 @@ import io.gokafka.broker.feature.schedule.topic.Target;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -159,9 +160,9 @@ final class Delivery {
                 .toList();
         long end = producer.send(
                 schedules, partition.name().partition(), partition.config().maxBatchBytes(), tombstones);
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (partition.reader().highWatermark() < end) {
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.passed()) {
                 throw new RequestException(ErrorCode.NO_LEADER, "this broker no longer leads the partition");
             }
             Thread.sleep(POLL);

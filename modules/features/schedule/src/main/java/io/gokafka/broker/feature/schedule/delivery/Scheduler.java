@@ -11,11 +11,11 @@ import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.thread.WakeUp;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -59,7 +59,7 @@ public final class Scheduler {
     private long backoffMillis;
     private int maxRecords = MAX_RECORDS;
     private Optional<Target> lastTarget = Optional.empty();
-    private long retriedRefusedNanos = System.nanoTime();
+    private Deadline nextRetry = Deadline.in(RETRY_REFUSED);
 
     Scheduler(DeliveryServices services, ClusterImage.PartitionKey key, TopicLog partition) {
         this.services = services;
@@ -133,10 +133,10 @@ public final class Scheduler {
             while (!isStopped && leads()) {
                 change.reset();
                 long sleepMillis = roundOrBackOff();
-                long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sleepMillis);
+                Deadline deadline = Deadline.in(Duration.ofMillis(sleepMillis));
                 if (sleepMillis > 0) {
                     Thread.sleep(LINGER);
-                    var _ = change.await(deadline);
+                    var _ = change.await(deadline.nanos());
                 }
             }
         } finally {
@@ -158,8 +158,8 @@ public final class Scheduler {
     private void awaitHandover(WakeUp change) throws InterruptedException {
         PartitionReader reader = log.log().reader();
         long end = reader.highWatermark();
-        long deadline = System.nanoTime() + HANDOVER.toNanos();
-        while (reader.lastStableOffset() < end && deadline - System.nanoTime() > 0 && change.await(deadline)) {
+        Deadline deadline = Deadline.in(HANDOVER);
+        while (reader.lastStableOffset() < end && !deadline.passed() && change.await(deadline.nanos())) {
             change.reset();
         }
     }
@@ -229,11 +229,10 @@ public final class Scheduler {
     }
 
     private void retryRefused(Target target) {
-        if (!lastTarget.equals(Optional.of(target))
-                || System.nanoTime() - retriedRefusedNanos > RETRY_REFUSED.toNanos()) {
+        if (!lastTarget.equals(Optional.of(target)) || nextRetry.passed()) {
             waiting.retryRefused();
             lastTarget = Optional.of(target);
-            retriedRefusedNanos = System.nanoTime();
+            nextRetry = Deadline.in(RETRY_REFUSED);
         }
     }
 

@@ -5,6 +5,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.partition.TopicLog;
 import io.gokafka.broker.request.Kernel;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,10 +108,10 @@ public final class Schedulers {
     public void finish() {
         List<Running> last = startNoMore();
         last.forEach(each -> each.scheduler().stop());
-        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(STOP_TIMEOUT);
         try {
             for (Running each : last) {
-                var _ = each.thread().join(Duration.ofNanos(deadline - System.nanoTime()));
+                var _ = each.thread().join(deadline.remaining());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -10,6 +10,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.schedule.topic.ScheduleHeaders;
 import io.gokafka.broker.partition.LogPin;
 import io.gokafka.broker.partition.read.PartitionReader;
+import io.gokafka.common.time.Deadline;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ final class IndexUpdater {
 
     private ScheduleIndex index = new ScheduleIndex();
     private boolean isLoaded;
-    private long loadedAtNanos;
+    private Deadline nextRefill = Deadline.in(Duration.ZERO);
 
     /** The index has the committed records below this offset. */
     private long applied;
@@ -116,9 +117,7 @@ final class IndexUpdater {
     }
 
     private boolean mayRefillEarly() {
-        return index.dropped() > 0
-                && budget.isWorthRefill(index.dropped())
-                && System.nanoTime() - loadedAtNanos > REFILL_PAUSE.toNanos();
+        return index.dropped() > 0 && budget.isWorthRefill(index.dropped()) && nextRefill.passed();
     }
 
     private void refill(long end) {
@@ -139,7 +138,7 @@ final class IndexUpdater {
         forgetUnstable();
         readTo(end);
         isLoaded = true;
-        loadedAtNanos = System.nanoTime();
+        nextRefill = Deadline.in(REFILL_PAUSE);
     }
 
     private void readTo(long end) {
