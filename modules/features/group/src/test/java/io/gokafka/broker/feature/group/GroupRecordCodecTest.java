@@ -164,6 +164,14 @@ final class GroupRecordCodecTest {
     }
 
     @Test
+    void aStoredHeaderWithoutTopicIdsIsRead() {
+        assertEquals(
+                new GroupRecord.Header("g", Optional.of(new GroupHeader(9, 5, new TreeMap<>(Map.of("b", 1))))),
+                GroupRecordCodec.decode(
+                        HexFormat.of().parseHex("040267"), HexFormat.of().parseHex("02120a02026202")));
+    }
+
+    @Test
     void aRestoredOffsetIsMarked() {
         StoredOffset stored = new StoredOffset(new CommittedOffset(64, "n", 3), TOPIC, true, true);
         assertFormat("0a8001026e06012000000000000000010000000000000002d00f0200", stored);

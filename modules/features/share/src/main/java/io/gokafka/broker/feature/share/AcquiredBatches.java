@@ -4,8 +4,6 @@ import io.gokafka.api.memory.Reservation;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.broker.partition.read.StoredBatches;
 import java.io.IOException;
-import java.lang.ref.Cleaner;
-import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.util.List;
@@ -17,8 +15,6 @@ import java.util.List;
  * <p>Threading: for one thread at a time.
  */
 final class AcquiredBatches implements LogSlice {
-    /** Transports that were written for earlier versions do not close the slices of a share fetch. */
-    private static final Cleaner UNCLOSED = Cleaner.create();
 
     /** Consecutive batches of one read; the position and the size are bytes. */
     record Run(Source read, int position, int size) {}
@@ -57,16 +53,14 @@ final class AcquiredBatches implements LogSlice {
     private final List<Run> runs;
     private final int size;
     private final Runnable ifUnsent;
-    private final Cleaner.Cleanable reads;
     private boolean isUnsent = true;
+    private boolean isClosed;
 
     /** {@code ifUnsent} runs when the slice is closed before any byte was read. */
     AcquiredBatches(List<Run> runs, Runnable ifUnsent) {
         this.runs = runs;
         this.size = runs.stream().mapToInt(Run::size).sum();
         this.ifUnsent = ifUnsent;
-        this.reads =
-                UNCLOSED.register(this, () -> runs.forEach(run -> run.read().close()));
     }
 
     @Override
@@ -76,14 +70,6 @@ final class AcquiredBatches implements LogSlice {
 
     @Override
     public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
-        try {
-            return transfer(position, count, target);
-        } finally {
-            Reference.reachabilityFence(this);
-        }
-    }
-
-    private long transfer(long position, long count, WritableByteChannel target) throws IOException {
         long sent = 0;
         long runStart = 0;
         for (Run run : runs) {
@@ -109,9 +95,12 @@ final class AcquiredBatches implements LogSlice {
 
     @Override
     public void close() {
-        reads.clean();
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        runs.forEach(run -> run.read().close());
         if (isUnsent) {
-            isUnsent = false;
             ifUnsent.run();
         }
     }

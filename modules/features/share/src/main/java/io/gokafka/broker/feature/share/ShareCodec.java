@@ -109,14 +109,12 @@ final class ShareCodec {
     }
 
     /** Writes a state without its group. */
-    static void write(ByteWriter out, StoredShare share, boolean withLosses) {
+    static void write(ByteWriter out, StoredShare share) {
         ShareState state = share.toState();
         write(out, state.key().topicId()).number(state.key().partition());
         write(out.number(state.epoch()).number(state.term()).number(state.endOffset()), state.ranges());
         out.number(state.retried()).number(state.dead());
-        if (withLosses) {
-            out.number(state.dropped()).number(state.expired());
-        }
+        out.number(state.dropped()).number(state.expired());
         write(out, share.origin());
     }
 

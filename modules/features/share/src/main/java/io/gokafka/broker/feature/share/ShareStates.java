@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 
 /** The stored states of the share groups in one partition of {@code __share_group_state}. Owned by the thread of its state machine. */
 final class ShareStates implements BudgetedState {
-    private static final int IMAGE_FORMAT = 1;
+    private static final int IMAGE_FORMAT = 2;
 
-    /** Also has the numbers of dropped and expired records. No state has such records before feature level 12. */
-    private static final int IMAGE_WITH_LOSSES = 2;
+    /** The format of older snapshots, which lack the counts of dropped and expired records. */
+    private static final int IMAGE_WITHOUT_LOSSES = 1;
 
     /** The bytes of heap for one unit of {@link #weight}. */
     static final int BYTES_PER_WEIGHT = 110;
@@ -209,14 +209,10 @@ final class ShareStates implements BudgetedState {
 
     @Override
     public byte[] image() {
-        boolean withLosses = all().anyMatch(StoredShare::hasLosses);
-        ByteWriter out = new ByteWriter()
-                .number(withLosses ? IMAGE_WITH_LOSSES : IMAGE_FORMAT)
-                .number(counter)
-                .number(groups.size());
+        ByteWriter out = new ByteWriter().number(IMAGE_FORMAT).number(counter).number(groups.size());
         groups.forEach((name, group) -> {
             out.text(name).number(group.version).number(group.shares.size());
-            group.shares.values().forEach(share -> ShareCodec.write(out, share, withLosses));
+            group.shares.values().forEach(share -> ShareCodec.write(out, share));
         });
         return out.toBytes();
     }
@@ -231,7 +227,7 @@ final class ShareStates implements BudgetedState {
         }
         ByteReader in = new ByteReader(image);
         int format = in.integer();
-        if (format != IMAGE_FORMAT && format != IMAGE_WITH_LOSSES) {
+        if (format != IMAGE_FORMAT && format != IMAGE_WITHOUT_LOSSES) {
             throw new IllegalArgumentException("unknown share group state snapshot format " + format);
         }
         counter = in.number();
@@ -239,7 +235,7 @@ final class ShareStates implements BudgetedState {
             String name = in.text();
             long version = in.number();
             for (int shares = in.length(); shares > 0; shares--) {
-                add(ShareCodec.share(in, name, format == IMAGE_WITH_LOSSES), version);
+                add(ShareCodec.share(in, name, format == IMAGE_FORMAT), version);
             }
         }
         in.end();

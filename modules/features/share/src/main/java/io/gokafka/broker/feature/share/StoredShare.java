@@ -73,11 +73,6 @@ final class StoredShare {
         return unfinished.size();
     }
 
-    /** Whether records were dropped or have expired. */
-    boolean hasLosses() {
-        return dropped > 0 || expired > 0;
-    }
-
     boolean hasDeadLetters() {
         return unfinished.all().stream().anyMatch(span -> span.value().stage != Stage.AVAILABLE);
     }

@@ -11,8 +11,10 @@ import io.gokafka.api.request.WriteShareStates.Outcome;
 import io.gokafka.api.request.WriteShareStates.Write;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.state.StateRecord;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Replaying the records of {@code __share_group_state}, through their bytes. */
@@ -114,6 +116,17 @@ final class ShareStatesTest {
         assertEquals(ORIGIN, restored.find(KEY).orElseThrow().origin());
         assertEquals(states.version(KEY.group()), restored.version(KEY.group()));
         assertEquals(states.weight(), restored.weight());
+    }
+
+    @Test
+    void aStoredSnapshotWithoutLossCountsIsRead() {
+        states.restore(HexFormat.of().parseHex("020202" + "02670202" + "020400" + "02081400" + "0a0c" + "0e06"));
+
+        ShareState.Key key = new ShareState.Key("g", new UUID(1, 2), 0);
+        StoredShare share = states.find(key).orElseThrow();
+        assertEquals(new ShareState(key, 1, 4, 10, List.of(), 5, 6), share.toState());
+        assertEquals(7, share.origin().index());
+        assertEquals(3, share.origin().partitionCount());
     }
 
     @Test

@@ -24,13 +24,10 @@ final class HeaderCodec {
 
     static ByteWriter write(GroupHeader header) {
         ByteWriter to = new ByteWriter()
-                .number(header.topics().isEmpty() ? 1 : VERSION)
+                .number(VERSION)
                 .number(header.epoch())
                 .number(header.emptySince())
                 .counts(header.partitionCounts());
-        if (header.topics().isEmpty()) {
-            return to;
-        }
         List<String> names = List.copyOf(header.partitionCounts().keySet());
         to.number(header.topics().size());
         header.topics().forEach((name, mark) -> {

@@ -84,9 +84,8 @@ final class Attention {
                 found.add("Statistics and groups from broker " + broker.id()
                         + " are missing because the broker you queried cannot reach it. Try another broker.");
             } else if (broker.alive()) {
-                found.add(
-                        "Broker " + broker.id()
-                                + " has not reported its statistics and groups. It is starting, overloaded or running an older version.");
+                found.add("Broker " + broker.id()
+                        + " has not reported its statistics and groups. It is starting or overloaded.");
             }
         }
         Set<String> versions = readings.usage().values().stream()

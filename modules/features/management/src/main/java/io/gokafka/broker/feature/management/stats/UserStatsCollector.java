@@ -5,7 +5,6 @@ import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.DescribeUserUsage.MissingBroker;
 import io.gokafka.api.request.DescribeUserUsage.User;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
@@ -86,8 +85,8 @@ public final class UserStatsCollector {
             Optional<List<User>> told = source.usersOn(broker.id());
             told.orElse(List.of()).forEach(user -> users.merge(user.name(), user, UserStatsCollector::combine));
             return told.isPresent() ? Optional.empty() : Optional.of("is running with metrics=false");
-        } catch (RequestException e) {
-            return Optional.of(e.code() == ErrorCode.UNSUPPORTED ? "is running an older version" : "is not responding");
+        } catch (RequestException _) {
+            return Optional.of("is not responding");
         }
     }
 

@@ -23,14 +23,13 @@ class UserStatsCollectorTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final UserStatsCollector clusterStats = new UserStatsCollector(
-            () -> Stream.of("a", "b", "down", "frozen", "old", "uncounted")
+            () -> Stream.of("a", "b", "down", "frozen", "uncounted")
                     .map(id -> new BrokerInfo(new BrokerId(id), 1, Map.of(), !id.equals("down")))
                     .toList(),
             broker -> switch (broker.value()) {
                 case "a" -> Optional.of(List.of(new User("shop", 1, 2, 3, Duration.ofSeconds(4), 5, 6, 70)));
                 case "b" -> Optional.of(List.of(BANK, new User("shop", 10, 20, 30, Duration.ofSeconds(40), 50, 60, 7)));
                 case "uncounted" -> Optional.empty();
-                case "old" -> throw new RequestException(ErrorCode.UNSUPPORTED, "unknown");
                 default -> throw new RequestException(ErrorCode.TIMEOUT, "late");
             },
             nanos::get);
@@ -41,11 +40,7 @@ class UserStatsCollectorTest {
                 List.of(BANK, new User("shop", 11, 22, 33, Duration.ofSeconds(40), 55, 66, 70)),
                 clusterStats.all().users());
         assertEquals(
-                List.of(
-                        "down is unreachable",
-                        "frozen is not responding",
-                        "old is running an older version",
-                        "uncounted is running with metrics=false"),
+                List.of("down is unreachable", "frozen is not responding", "uncounted is running with metrics=false"),
                 clusterStats.all().missing().stream()
                         .map(each -> each.broker() + " " + each.reason())
                         .toList());
