@@ -19,7 +19,7 @@ record BrokerBase(
         BrokerConfig config,
         LoadedPlugins plugins,
         DataDirectory directory,
-        Admission admission,
+        IdentityGuard identityGuard,
         Consensus consensus,
         List<Transport> transports,
         RequestRouter router,
@@ -38,7 +38,7 @@ record BrokerBase(
     }
 
     OwnProcess own() {
-        return admission.calls().own();
+        return identityGuard.calls().own();
     }
 
     Identity identity() {
@@ -46,6 +46,6 @@ record BrokerBase(
     }
 
     ClientTransport connections() {
-        return admission.calls().connections();
+        return identityGuard.calls().connections();
     }
 }

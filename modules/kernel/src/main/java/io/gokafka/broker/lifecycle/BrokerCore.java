@@ -96,7 +96,7 @@ final class BrokerCore implements AutoCloseable {
                         metadata,
                         consensus,
                         base.answers(),
-                        base.admission()));
+                        base.identityGuard()));
         replicas.startMetadata(parts);
         Registration registration = new Registration(base, metadata, peers, cluster.otherClusters(), parts);
         ConsensusLimits limits = configureConsensus();
@@ -108,8 +108,8 @@ final class BrokerCore implements AutoCloseable {
         registration.contactMembers(kernel);
         addHandlers(kernel, limits);
         FeatureContext installed = featureContext(kernel, registration);
-        ClockJobs clocks =
-                new ClockJobs(base.clock(), kernel, consensus, base.admission().calls());
+        ClockJobs clocks = new ClockJobs(
+                base.clock(), kernel, consensus, base.identityGuard().calls());
         clocks.install(installed, base.directory().path(), base.running().ready());
         addWarnings(installed);
         features.install(installed);

@@ -73,7 +73,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>the data directory lock;
  *   <li>listeners, so that an address in use fails startup before anything is changed (they reject requests until the end);
  *   <li>the cluster identity, joining or bootstrapping a cluster if necessary ({@link ClusterEntry});
- *   <li>the {@link Admission} of this process;
+ *   <li>the {@link IdentityGuard} of this process;
  *   <li>storage and consensus;
  *   <li>the core ({@link BrokerCore}).
  * </ol>
@@ -131,7 +131,7 @@ public final class BrokerStartup {
         BrokerId self = config.id();
         DataDirectory directory = parts.add("data directory", DataDirectory.open(config.dataDirectory(), self));
         createdAt = directory.identity().isPresent() ? 0 : System.currentTimeMillis();
-        Admission.checkStored(directory.path());
+        IdentityGuard.checkStored(directory.path());
         if (directory.identity().isPresent()) {
             ConsensusFile.claim(directory, plugins.consensus().name());
         }
@@ -156,8 +156,8 @@ public final class BrokerStartup {
         Identity identity = identity(directory, choice, connections, security.toPeers(), formerPeers);
         RunningBroker running = new RunningBroker(info, config.dataDirectory(), parts, router);
         MemberCalls calls = new MemberCalls(process(directory, identity), connections);
-        Admission admission = new Admission(directory, config, calls, answers, running);
-        admission.await();
+        IdentityGuard identityGuard = new IdentityGuard(directory, config, calls, answers, running);
+        identityGuard.await();
         OtherCopy otherCopy = new LeaderElsewhere(calls, config.joinAddresses(), status);
         Storage storage = openStorage(directory, choice.in(answers.defaultStorage()), calls, otherCopy, status);
         beginHistory(directory, identity, storage);
@@ -169,7 +169,7 @@ public final class BrokerStartup {
                 config,
                 plugins,
                 directory,
-                admission,
+                identityGuard,
                 consensus,
                 transports,
                 router,

@@ -29,7 +29,7 @@ final class Fencing implements AutoCloseable {
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final PeerAnswers own;
-    private final Admission admission;
+    private final IdentityGuard identityGuard;
     private final Worker worker;
 
     /** Must be created before any replica takes part in its group. */
@@ -39,13 +39,13 @@ final class Fencing implements AutoCloseable {
             ClusterMetadata metadata,
             Consensus consensus,
             PeerAnswers own,
-            Admission admission) {
+            IdentityGuard identityGuard) {
         this.directory = directory;
         this.clusterId = clusterId;
         this.metadata = metadata;
         this.consensus = consensus;
         this.own = own;
-        this.admission = admission;
+        this.identityGuard = identityGuard;
         consensus.fence(Set.copyOf(own.fenced()));
         this.worker = Worker.start("fencing", INTERVAL, this::pass);
         metadata.onChange(image -> {
@@ -64,7 +64,7 @@ final class Fencing implements AutoCloseable {
             consensus.fence(Set.copyOf(all)); // before the write, which fails if the disk is full
             FencedFile.write(directory, clusterId, all);
             own.fenced(all);
-            admission.judge(List.of());
+            identityGuard.judge(List.of());
         }
     }
 

@@ -84,7 +84,8 @@ record KernelJobs(BrokerBase base, BrokerDisk disk, BrokerReplicas replicas, Clo
         DiskStates disks = kernel.directory().disks();
         StalledDisk stalled = parts.add(
                 "stalled disk",
-                new StalledDisk(kernel, base.consensus(), base.admission().calls(), base.transports(), base.status()));
+                new StalledDisk(
+                        kernel, base.consensus(), base.identityGuard().calls(), base.transports(), base.status()));
         Duration timeout = base.setting(IntegrityKeys.DISK_STALL_TIMEOUT);
         parts.add(
                 "disk probe",

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /**
  * Polls the other members. A missing member is called often, so that an empty broker at its address discovers the cluster. Reachable
- * members are called in turn, to learn the progress and health of their disks. {@link Admission} checks this process against every
+ * members are called in turn, to learn the progress and health of their disks. {@link IdentityGuard} checks this process against every
  * response.
  *
  * <p>Threading: one worker makes the calls, without waiting for the responses.
@@ -41,7 +41,7 @@ final class MemberContacts implements AutoCloseable {
     private static final int CALLS_A_PASS = 4;
 
     private final KernelServices kernel;
-    private final Admission admission;
+    private final IdentityGuard identityGuard;
     private final OwnProcess own;
     private final PeerAnswers answers;
     private final Supplier<ClusterImage> image;
@@ -60,13 +60,13 @@ final class MemberContacts implements AutoCloseable {
      */
     MemberContacts(
             KernelServices kernel,
-            Admission admission,
+            IdentityGuard identityGuard,
             PeerAnswers answers,
             List<HostPort> joinAddresses,
             Supplier<Map<BrokerId, HostPort>> lost) {
         this.kernel = kernel;
-        this.admission = admission;
-        this.own = admission.calls().own();
+        this.identityGuard = identityGuard;
+        this.own = identityGuard.calls().own();
         this.answers = answers;
         this.image = own.callable(kernel.metadata());
         this.logged = new LoggedMembers(kernel.metadata());
@@ -130,8 +130,8 @@ final class MemberContacts implements AutoCloseable {
                 .toList();
         Thread.ofVirtual().name("contact-" + address).start(() -> {
             try {
-                Optional<Answer> answer = admission.calls().call(address, expected, others);
-                answer.ifPresent(heard -> admission.judge(List.of(heard)));
+                Optional<Answer> answer = identityGuard.calls().call(address, expected, others);
+                answer.ifPresent(heard -> identityGuard.judge(List.of(heard)));
                 if (!expected.equals(kernel.self())) {
                     noteStage(expected, answer);
                     answer.ifPresentOrElse(heard -> note(expected, heard), () -> noteSilence(expected));

@@ -39,7 +39,7 @@ final class Registration {
                 "member contacts",
                 new MemberContacts(
                         kernel,
-                        base.admission(),
+                        base.identityGuard(),
                         base.answers(),
                         base.config().joinAddresses(),
                         () -> lost.map(LostBrokerWatch::addresses).orElse(Map.of())));
@@ -69,7 +69,7 @@ final class Registration {
                 running.refuse(refusal);
             } else if (fault != null) {
                 running.fail(fault);
-            } else if (base.admission()
+            } else if (base.identityGuard()
                     .allowsService(MemberContacts.addresses(metadata.image().brokers(), peers.transport()))) {
                 clocks.compareIfUnknown();
                 base.router().open(kernel.failures());

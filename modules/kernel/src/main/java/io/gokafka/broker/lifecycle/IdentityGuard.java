@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Threading: {@link #await} is called by the startup thread. The other methods are thread-safe.
  */
-final class Admission {
-    private static final System.Logger LOG = System.getLogger(Admission.class.getName());
+final class IdentityGuard {
+    private static final System.Logger LOG = System.getLogger(IdentityGuard.class.getName());
     private static final Duration PAUSE = Duration.ofMillis(300);
 
     private final DataDirectory directory;
@@ -41,7 +41,7 @@ final class Admission {
     private final RunningBroker running;
     private final AtomicBoolean isRefused = new AtomicBoolean();
 
-    Admission(
+    IdentityGuard(
             DataDirectory directory,
             BrokerConfig config,
             MemberCalls calls,
