@@ -39,7 +39,7 @@ final class LayersTest {
             Set.of("compaction", "disk", "identity", "partition", "registry", "state", "tier"),
             Set.of("hosting", "metadata", "offline", "peer"),
             Set.of("http", "request", "security"),
-            Set.of("extension"),
+            Set.of("extension", "upgrade"),
             Set.of("admin", "transfer"),
             Set.of("coordinator"),
             Set.of("feature"),

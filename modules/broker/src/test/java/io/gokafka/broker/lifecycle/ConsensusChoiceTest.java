@@ -70,19 +70,6 @@ final class ConsensusChoiceTest {
     }
 
     @Test
-    void aFounderThatHoldsTheFeatureLevelProposesTheBuiltInEngine() {
-        assertEquals(
-                "jgroups",
-                load(Map.of()).consensuses().ofEmptyDirectory(true).among(List.of(Optional.of("jgroups-raft"))));
-        assertEquals(
-                "jgroups-raft",
-                load(Map.of("GOKAFKA_CONSENSUS", "jgroups-raft"))
-                        .consensuses()
-                        .ofEmptyDirectory(true)
-                        .among(List.of()));
-    }
-
-    @Test
     void onlyConflictingNamesOfASettingCauseAWarning() {
         brokers.assertStartRefused("consensus.window", "node1", "consensus.windo=8MiB");
         brokers.assertStartRefused("'consensus.jgroups.window'", "node1", "consensus.jgroups.windo=8MiB");
@@ -111,7 +98,7 @@ final class ConsensusChoiceTest {
 
     @Test
     void aClustersPluginMustBeInstalled() {
-        ConsensusChoice choice = load(Map.of()).consensuses().ofEmptyDirectory(false);
+        ConsensusChoice choice = load(Map.of()).consensuses().ofEmptyDirectory();
 
         ConfigException refusal = assertThrows(ConfigException.class, () -> choice.in(Optional.of("gone")));
 

@@ -9,6 +9,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.write.PartitionServices;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import java.util.function.Function;
 
@@ -47,19 +48,25 @@ public final class PartitionFactory {
      * Opens the store for any kind of partition. Rejects an internal topic whose feature is missing, because as an ordinary partition it
      * would lose the feature's state to retention.
      *
-     * @param isCopy whether the topic is a read-only copy
+     * @param image the metadata that has the topic
      */
-    HostedPartition create(ClusterImage.Topic topic, int number, boolean isCopy) {
+    HostedPartition create(ClusterImage.Topic topic, int number, ClusterImage image) {
         TopicConfig config = configOf(topic);
         TopicPartition name = new TopicPartition(topic.name(), number);
         LogId id = ClusterImage.logId(topic, number);
         HostedPartition partition = topic.isInternal()
-                ? internalTopics.require(topic.name()).opener().open(name, id, storage, config.log())
-                : isCopy
+                ? opener(topic, image).open(name, id, storage, config.log())
+                : image.copies().isReadOnly(topic.id())
                         ? Partition.createCopy(name, id, storage, config, services)
                         : Partition.create(name, id, storage, config, services);
         partition.replica().addRoleListener(role -> report(topic, number, role));
         return partition;
+    }
+
+    private InternalTopic.Opener opener(ClusterImage.Topic topic, ClusterImage image) {
+        return image.level().includes(FeatureLevel.BASE)
+                ? internalTopics.require(topic.name()).opener()
+                : DormantPartition::open;
     }
 
     /** Notifies the cluster when this broker becomes leader. */

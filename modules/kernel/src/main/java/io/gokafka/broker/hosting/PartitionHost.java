@@ -16,6 +16,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.replica.FreeSpace;
 import io.gokafka.broker.peer.PartitionLeaders;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.thread.Loop;
 import io.gokafka.broker.thread.Worker;
 import io.gokafka.broker.topic.TopicConfig;
@@ -257,26 +258,25 @@ public final class PartitionHost implements AutoCloseable {
         if (image.leaders().containsKey(key)) {
             partition.replica().begun();
         }
-        long term = partition.replica().role().term();
         // A backup may still read a replica that was moved away.
         if (replicas.contains(self) || (partition instanceof Partition log && log.isKeptByPin())) {
             releases.forget(key);
         } else if (metadata.isFreshSinceStart()
                 && (GroupTies.areCut(partition.replica()) || releases.isReleased(key))) {
-            boolean isCut = GroupTies.areCut(partition.replica());
-            // Voters change only with the term.
-            return remove(
-                    key,
-                    partition,
-                    () -> releases.isConfirmed(
-                            key, isCut && partition.replica().role().term() == term));
+            return remove(key, partition, () -> releases.isConfirmed(key));
         }
         Optional<Throwable> fault = partition.replica().fault();
         if (fault.isPresent()) {
             return faults.isBroken(key) || recover(topic, key, partition, fault.get());
         }
+        boolean isDormant = partition instanceof DormantPartition;
+        if (isDormant && image.level().includes(FeatureLevel.BASE)) {
+            return open(topic, key, Optional.of(partition), () -> mayBeNew(key));
+        }
         configure(key, partition, topic);
-        return voters.align(key, partition.replica(), replicas, image.outOfService()) && replicas.contains(self);
+        return voters.align(key, partition.replica(), replicas, image.outOfService())
+                && replicas.contains(self)
+                && !isDormant;
     }
 
     /**

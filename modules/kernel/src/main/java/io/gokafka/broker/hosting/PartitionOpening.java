@@ -65,8 +65,7 @@ final class PartitionOpening {
             return new CountDownLatch(0);
         }
         CountDownLatch led = new CountDownLatch(1);
-        HostedPartition partition =
-                factory.create(topic, key.partition(), image.copies().isReadOnly(key.topic()));
+        HostedPartition partition = factory.create(topic, key.partition(), image);
         Replica replica = partition.replica();
         boolean begun = false;
         try {

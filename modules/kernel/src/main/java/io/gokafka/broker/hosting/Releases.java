@@ -49,14 +49,12 @@ final class Releases implements AutoCloseable {
 
     /**
      * Whether a closed replica's log may be deleted. Until it was closed, a reverse reassignment could make it a voter again. Blocks.
-     *
-     * @param wasCut the result of {@link GroupTies#areCut}, used as the fallback if the leader runs an earlier version
      */
-    boolean isConfirmed(PartitionKey key, boolean wasCut) {
+    boolean isConfirmed(PartitionKey key) {
         try {
             PartitionLeaders.Answers answers = leaders.ask(List.of(key), self, true);
             DescribeLeaders.Leader leader = answers.leaders().get(key);
-            return leader == null ? wasCut && answers.ofEarlierVersions().contains(key) : !leader.needsReplica();
+            return leader != null && !leader.needsReplica();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Tracks the replicas across the cluster that are offline or out of sync even though their brokers may be reachable. It combines this
- * broker's state with the other brokers' reports. A broker that sends no reports, such as one running an earlier version, counts as
+ * broker's state with the other brokers' reports. A broker that sends no reports counts as
  * healthy.
  *
  * <p>Threading: thread-safe. {@link ReplicaWatch} keeps it up to date.

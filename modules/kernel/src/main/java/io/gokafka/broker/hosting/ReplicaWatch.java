@@ -4,7 +4,6 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.DescribeReplicas;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
@@ -38,9 +37,6 @@ public final class ReplicaWatch implements AutoCloseable {
 
     /** The pause between two polls. Changes during the pause are reported together. */
     private static final Duration PAUSE = Duration.ofMillis(500);
-
-    /** The delay before retrying a broker that does not support reports, since it may be upgraded in the meantime. */
-    private static final Duration SILENCE = Duration.ofSeconds(30);
 
     /** Sends requests to other brokers. */
     public interface Peer {
@@ -139,14 +135,13 @@ public final class ReplicaWatch implements AutoCloseable {
     private final class Question {
         private final BrokerId broker;
         private long known;
-        private long silentUntil = System.nanoTime();
 
         Question(BrokerId broker) {
             this.broker = broker;
         }
 
         void ask() throws InterruptedException {
-            if (!consensus.reachable().contains(broker) || System.nanoTime() - silentUntil < 0) {
+            if (!consensus.reachable().contains(broker)) {
                 return;
             }
             try {
@@ -155,10 +150,6 @@ public final class ReplicaWatch implements AutoCloseable {
                 known = report.version();
                 reports.told(broker, report);
             } catch (RequestException e) {
-                if (e.code() == ErrorCode.UNSUPPORTED) {
-                    silentUntil = System.nanoTime() + SILENCE.toNanos();
-                    reports.isSilent(broker);
-                }
                 LOG.log(Level.DEBUG, "Cannot get replica status from {0}: {1}", broker, e.getMessage());
             }
         }

@@ -66,10 +66,7 @@ final class Successors implements AutoCloseable {
                 .toList();
         if (!keys.isEmpty()) {
             PartitionLeaders.Answers answers = leaders.ask(keys, self, confirmed);
-            keys.forEach(key -> note(
-                    key,
-                    answers.leaders().containsKey(key)
-                            || answers.ofEarlierVersions().contains(key)));
+            keys.forEach(key -> note(key, answers.leaders().containsKey(key)));
         }
     }
 

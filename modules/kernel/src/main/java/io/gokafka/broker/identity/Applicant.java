@@ -75,7 +75,7 @@ public sealed interface Applicant {
      * The response of a broker that belongs to a cluster.
      *
      * @param fenced the directories that the broker knows have been replaced
-     * @param seenBefore the latest mark of the broker's disk that the caller had seen before the call; empty for an older broker version
+     * @param seenBefore the latest mark of the broker's disk that the caller had seen before the call; empty if it had seen none
      */
     record Answer(
             HostPort address, String clusterId, List<UUID> fenced, BrokerReport report, Optional<DiskMark> seenBefore) {

@@ -76,7 +76,7 @@ public record DiskHistory(UUID directory, List<DiskMark> marks) {
                 .orElseGet(this::token);
     }
 
-    /** Whether an {@code admit-disk} value matches this directory. IdentityGuard invalidates all earlier values. */
+    /** Whether an {@code admit-disk} value matches this directory. Admitting it invalidates all earlier values. */
     public boolean isAdmittedBy(String value) {
         return value.equals(token())
                 || marks.stream().map(DiskHistory::tokenOfProcess).anyMatch(value::equals);

@@ -10,42 +10,66 @@ import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.request.RequestRouter;
-import io.gokafka.broker.request.TopicIndex;
-import io.gokafka.broker.security.BrokerSecurity;
 import java.util.List;
 
-/** The components that {@link BrokerStartup} creates before the {@link BrokerCore}. They are closed after the core. */
+/** The results of the phases that {@link BrokerStartup} runs before the {@link BrokerCore}. They are closed after the core. */
 record BrokerBase(
         BrokerConfig config,
-        LoadedPlugins plugins,
-        DataDirectory directory,
+        Listeners listeners,
+        ClusterMember member,
         IdentityGuard identityGuard,
-        Consensus consensus,
-        List<Transport> transports,
-        RequestRouter router,
-        TopicIndex topics,
-        BrokerSecurity security,
-        ClusterClock clock,
-        PeerAnswers answers,
-        StatusView status,
+        Engines engines,
         RunningBroker running) {
+
     BrokerId id() {
         return config.id();
     }
 
-    <T> T setting(ConfigKey<T> key) {
-        return plugins.settings().get(key);
+    LoadedPlugins plugins() {
+        return member.plugins();
+    }
+
+    DataDirectory directory() {
+        return member.directory();
     }
 
     OwnProcess own() {
-        return identityGuard.calls().own();
+        return member.calls().own();
     }
 
     Identity identity() {
-        return own().identity();
+        return member.identity();
     }
 
     ClientTransport connections() {
-        return identityGuard.calls().connections();
+        return member.calls().connections();
+    }
+
+    Consensus consensus() {
+        return engines.consensus();
+    }
+
+    List<Transport> transports() {
+        return listeners.transports();
+    }
+
+    RequestRouter router() {
+        return listeners.router();
+    }
+
+    ClusterClock clock() {
+        return listeners.clock();
+    }
+
+    PeerAnswers answers() {
+        return listeners.answers();
+    }
+
+    StatusView status() {
+        return listeners.status();
+    }
+
+    <T> T setting(ConfigKey<T> key) {
+        return plugins().settings().get(key);
     }
 }

@@ -1,15 +1,13 @@
 package io.gokafka.broker.lifecycle;
 
-import io.gokafka.api.HostPort;
 import io.gokafka.api.consensus.Consensus;
+import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.consensus.Throttles;
 import io.gokafka.api.schema.SchemaFormats;
-import io.gokafka.api.storage.Storage;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.config.IntegrityKeys;
 import io.gokafka.broker.config.LimitKeys;
-import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.extension.LocalResources;
 import io.gokafka.broker.extension.LostBrokersInService;
@@ -19,6 +17,7 @@ import io.gokafka.broker.hosting.LeaderEviction;
 import io.gokafka.broker.hosting.LeaderTransfers;
 import io.gokafka.broker.hosting.MissingFeature;
 import io.gokafka.broker.hosting.PartitionHost;
+import io.gokafka.broker.http.HttpRoutes;
 import io.gokafka.broker.metadata.control.BrokerRemoval;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.metadata.control.ThrottleUpdates;
@@ -29,11 +28,13 @@ import io.gokafka.broker.request.ForwardedLookups;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.request.LostBrokerRequests;
 import io.gokafka.broker.request.RequestHandlers;
+import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.upgrade.LevelGate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Starts and stops the kernel's components and the features in the right order, on top of storage, consensus and listeners.
@@ -52,12 +53,13 @@ final class BrokerCore implements AutoCloseable {
     private final LeaderEviction eviction;
     private final Closer parts = new Closer();
     private volatile List<Runnable> stopSteps = List.of();
+    private volatile Optional<List<HttpRoutes>> routes = Optional.empty();
 
-    BrokerCore(BrokerBase base, Storage storage, OtherCopy otherCopy) {
+    BrokerCore(BrokerBase base) {
         this.base = base;
         this.consensus = base.consensus();
-        this.disk = BrokerDisk.guard(storage, base);
-        this.replicas = new BrokerReplicas(base, disk, otherCopy);
+        this.disk = BrokerDisk.guard(base.engines().storage(), base);
+        this.replicas = new BrokerReplicas(base, disk, base.engines().otherCopy());
         this.metadata = replicas.metadata();
         this.peers = new Peers(
                 base.plugins().betweenBrokers().name(),
@@ -75,19 +77,66 @@ final class BrokerCore implements AutoCloseable {
                 base.setting(IntegrityKeys.AVOID_SUSPECTS));
         this.eviction = new LeaderEviction(
                 base.id(), metadata, hosted, transfers, consensus.rebalanceDelay(), System::nanoTime);
-        base.topics().follow(metadata::image);
-        base.security().follow(metadata::image);
         parts.add("metadata", metadata);
     }
 
-    /** Starts taking part in the cluster. The broker is ready once the cluster has registered this run. */
-    void start(Map<String, HostPort> endpoints, BrokerFeature.Instance features, String version) {
+    /** Starts taking part in the cluster. The broker is ready once the cluster has registered this run and the {@link LevelGate} is open. */
+    void start(String version) {
+        CoreHandle.View view = assemble(version);
+        base.listeners().core().publish(view);
+        KernelServices kernel = view.kernel();
         KernelJobs jobs = new KernelJobs(base, disk, replicas, parts);
-        base.status().wire(cluster, metadata, replicas.hosted());
-        base.own().wire(metadata, consensus, cluster.disks());
         jobs.watchStorage(cluster.disks());
-        base.router().explainStart(base.status()::waitsForMajority);
-        base.topics().adviseBy(cluster);
+        openMetadata();
+
+        Registration registration = new Registration(base, metadata, peers, cluster.otherClusters(), parts);
+        registration.contactMembers(kernel);
+        ClockJobs clocks =
+                new ClockJobs(base.clock(), kernel, consensus, base.member().calls());
+        FeatureContext installed = installFeatures(kernel, registration, clocks);
+
+        PartitionHost host = replicas.openPartitions(kernel, installed, parts);
+        jobs.startLogJobs(host);
+        jobs.startDiskJobs(kernel, host);
+        jobs.startClusterJobs(peers, eviction);
+        CompletableFuture<Void> featuresStarted = view.gate().opened().thenRun(() -> {
+            jobs.startCleanupJobs();
+            startFeatures(installed);
+        });
+        registration.register(kernel, clocks, view.gate(), featuresStarted);
+        var _ = base.running().ready().thenRun(kernel.producerIds()::reserveAhead);
+        parts.add("readiness", () -> base.status().suspend(Optional.of("shutting down")));
+    }
+
+    /** Builds the kernel's services and request handlers. */
+    private CoreHandle.View assemble(String version) {
+        KernelServices kernel = KernelServices.of(
+                version,
+                cluster,
+                peers,
+                transfers,
+                disk.space(),
+                base.listeners().security(),
+                base.router(),
+                base.clock());
+        parts.add("leader reports", kernel.reports());
+        boolean holdsLevel = base.setting(IdentityKeys.HOLD_FEATURE_LEVEL);
+        ConsensusProvider plugin = base.plugins().consensus();
+        boolean obeysThrottles = consensus.throttle(Throttles.NONE); // none is set yet, so this changes nothing
+        TopicIndex.Source topics = RequestHandlers.add(
+                kernel,
+                new BrokerRemoval(
+                        base.id(), metadata, consensus, peers::topicsOf, peers::logsOf, transfers::leaveMetadata),
+                base.plugins().settingsWith(base.identity().storage()),
+                base.plugins().names(base.identity().storage()),
+                base.member().defaultStorage(),
+                new ConsensusLimits(plugin.name(), plugin.supportsLeadAlone(), obeysThrottles),
+                holdsLevel);
+        LevelGate gate = parts.add("level gate", new LevelGate(kernel, holdsLevel));
+        return new CoreHandle.View(kernel, consensus, topics, new InSyncCheck(kernel), gate, () -> routes);
+    }
+
+    private void openMetadata() {
         parts.add(
                 "fencing",
                 new Fencing(
@@ -98,55 +147,20 @@ final class BrokerCore implements AutoCloseable {
                         base.answers(),
                         base.identityGuard()));
         replicas.startMetadata(parts);
-        Registration registration = new Registration(base, metadata, peers, cluster.otherClusters(), parts);
-        ConsensusLimits limits = configureConsensus();
+        ConsensusGaps.warn(base.plugins().consensus().name(), metadata.replica().lackedAbilities());
+        ThrottleUpdates.start(base.id(), metadata, consensus, base.setting(LimitKeys.MOVE_RATE));
+    }
 
-        KernelServices kernel = KernelServices.of(
-                version, cluster, peers, transfers, disk.space(), base.security(), base.router(), base.clock());
-        parts.add("leader reports", kernel.reports());
-        base.status().checkSyncWith(new InSyncCheck(kernel));
-        registration.contactMembers(kernel);
-        addHandlers(kernel, limits);
+    /** Registers the features' handlers, topics and pages. Their jobs wait for {@link #startFeatures}. */
+    private FeatureContext installFeatures(KernelServices kernel, Registration registration, ClockJobs clocks) {
         FeatureContext installed = featureContext(kernel, registration);
-        ClockJobs clocks = new ClockJobs(
-                base.clock(), kernel, consensus, base.identityGuard().calls());
         clocks.install(installed, base.directory().path(), base.running().ready());
         addWarnings(installed);
-        features.install(installed);
+        base.listeners().features().install(installed);
         ForwardedLookups.install(kernel);
         LostBrokerRequests.refuse(kernel);
-
-        PartitionHost host = replicas.openPartitions(kernel, installed, parts);
-        jobs.startLogJobs(host);
-        jobs.startDiskJobs(kernel, host);
-        jobs.startClusterJobs(peers, eviction);
-        startFeatures(installed);
-        registration.register(endpoints, kernel, clocks);
-        var _ = base.running().ready().thenRun(kernel.producerIds()::reserveAhead);
-        parts.add("readiness", () -> base.status().suspend(Optional.of("shutting down")));
-    }
-
-    private ConsensusLimits configureConsensus() {
-        String name = base.plugins().consensus().name();
-        ConsensusGaps.warn(name, metadata.replica().lackedAbilities());
-        metadata.consensusIs(base.plugins().consensus());
-        // No throttle is set yet, so this call changes nothing.
-        boolean obeysThrottles = consensus.throttle(Throttles.NONE);
-        ThrottleUpdates.start(base.id(), metadata, consensus, base.setting(LimitKeys.MOVE_RATE));
-        return new ConsensusLimits(name, base.plugins().consensus().supportsLeadAlone(), obeysThrottles);
-    }
-
-    private void addHandlers(KernelServices kernel, ConsensusLimits limits) {
-        RequestHandlers.add(
-                kernel,
-                base.topics(),
-                new BrokerRemoval(
-                        base.id(), metadata, consensus, peers::topicsOf, peers::logsOf, transfers::leaveMetadata),
-                base.plugins().settingsWith(base.identity().storage()),
-                base.plugins().names(base.identity().storage()),
-                base.answers().defaultStorage(),
-                limits,
-                base.setting(IdentityKeys.HOLD_FEATURE_LEVEL));
+        routes = Optional.of(installed.routes());
+        return installed;
     }
 
     private FeatureContext featureContext(KernelServices kernel, Registration registration) {
@@ -173,7 +187,6 @@ final class BrokerCore implements AutoCloseable {
             parts.add(job.name(), job);
         }
         stopSteps = installed.stopSteps();
-        base.status().serve(installed.routes());
     }
 
     /** Hands over leadership while still serving requests, so that clients are redirected to the new leaders. */

@@ -14,6 +14,7 @@ import io.gokafka.broker.datadir.UptimeFile;
 import io.gokafka.broker.extension.FeatureContext;
 import io.gokafka.broker.http.Exposition;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
+import io.gokafka.broker.peer.DirectCall;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.thread.Worker;
 import java.nio.file.Path;
@@ -123,7 +124,7 @@ final class ClockJobs implements ClockWatch.Members {
     private InternalCall.Result send(BrokerId member, InternalCall call) throws InterruptedException {
         HostPort stored = hasStarted ? null : calls.own().progress().addresses().get(member);
         if (stored != null) {
-            return ClusterJoin.submit(calls.connections(), stored, call, FIRST_TIMEOUT);
+            return DirectCall.submit(calls.connections(), stored, call, FIRST_TIMEOUT);
         }
         if (!consensus.reachable().contains(member)) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "broker " + member + " is unreachable");

@@ -182,7 +182,7 @@ final class ClusterEntry {
         return new Entered(join.bootstrap(cluster, founders, defaultStorage), founders, defaultStorage, consensus);
     }
 
-    /** Tries known members first. A broker that did not respond may be a member running an older version. */
+    /** Tries known members first. A broker that did not respond may be a member that is too old, which the join then reports. */
     private Optional<Entered> joinListed(List<Reply> replies) throws InterruptedException {
         replies.stream()
                 .filter(reply -> reply.answer().isEmpty())

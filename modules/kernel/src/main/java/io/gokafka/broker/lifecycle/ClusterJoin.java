@@ -8,27 +8,22 @@ import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.DescribeFounding.Founder;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.JoinCluster;
-import io.gokafka.api.request.Request;
-import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
-import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.config.ConsensusNames;
 import io.gokafka.broker.datadir.DefaultStorageFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.lifecycle.ClusterEntry.Entered;
 import io.gokafka.broker.metadata.control.Controller;
+import io.gokafka.broker.peer.DirectCall;
 import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.broker.upgrade.VersionCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,13 +58,13 @@ final class ClusterJoin {
 
     /** Bootstraps a single-broker cluster, which starts at the newest feature level even if the broker is set to hold the level. */
     Entered bootstrap() {
-        String defaultStorage = storage.proposal(false);
+        String defaultStorage = storage.proposal();
         List<Founder> alone = List.of(broker);
         return new Entered(
                 bootstrap(UUID.randomUUID().toString(), alone, defaultStorage),
                 List.of(),
                 defaultStorage,
-                consensus.alone());
+                consensus.name());
     }
 
     /** The identity of one of the brokers that bootstrap a cluster. The founders vote on the metadata log from its first entry. */
@@ -91,6 +86,7 @@ final class ClusterJoin {
      * @throws RequestException if a retry may succeed
      */
     Entered through(HostPort member) throws InterruptedException {
+        new VersionCheck(connections).checkBeforeJoin(member);
         try {
             return joinWithConsensusOf(member);
         } catch (RequestException e) {
@@ -102,7 +98,6 @@ final class ClusterJoin {
     }
 
     private Entered joinWithConsensusOf(HostPort member) throws InterruptedException {
-        // Check first: an older member would accept a broker with any consensus plugin, and then never reach it.
         Optional<String> ofCluster = consensusOf(member);
         String chosen = consensus.in(ofCluster);
         if (!ConsensusNames.match(chosen, ofCluster)) {
@@ -121,25 +116,18 @@ final class ClusterJoin {
                 FeatureLevel.NEWEST.number(),
                 rack,
                 Optional.of(plugin));
-        JoinCluster.Result joined = submit(connections, member, request, ONE_TRY);
+        JoinCluster.Result joined = DirectCall.submit(connections, member, request, ONE_TRY);
         String defaultStorage = joined.defaultStorage().orElse(DefaultStorageFile.FALLBACK);
         return new Entered(identity(joined, defaultStorage), List.of(), defaultStorage, plugin);
     }
 
     private Optional<String> consensusOf(HostPort member) throws InterruptedException {
-        try {
-            DescribeFounding.Result answer = submit(connections, member, new DescribeFounding(), ONE_TRY);
-            if (answer.clusterId().isEmpty()) { // its consensus is only a proposal
-                throw new RequestException(
-                        ErrorCode.UNAVAILABLE, "broker '" + answer.broker().id() + "' is not part of a cluster yet");
-            }
-            return answer.consensus();
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNSUPPORTED) {
-                throw e;
-            }
-            return Optional.empty();
+        DescribeFounding.Result answer = DirectCall.submit(connections, member, new DescribeFounding(), ONE_TRY);
+        if (answer.clusterId().isEmpty()) { // its consensus is only a proposal
+            throw new RequestException(
+                    ErrorCode.UNAVAILABLE, "broker '" + answer.broker().id() + "' is not part of a cluster yet");
         }
+        return answer.consensus();
     }
 
     /** The consensus plugin that this broker would bootstrap a cluster with, given the other listed brokers' responses. */
@@ -184,23 +172,6 @@ final class ClusterJoin {
                         + ConsensusNames.explain(answer.consensus()) + ", but this broker uses "
                         + ConsensusNames.explain(Optional.of(own))
                         + ": set consensus to the same value on all brokers");
-    }
-
-    /** Sends a request to an address and waits for the response. Throws {@link RequestException} on any failure. */
-    static <R extends Response> R submit(
-            ClientTransport connections, HostPort target, Request<R> request, Duration atMost)
-            throws InterruptedException {
-        CompletableFuture<R> answer = connections.broker(target).submit(request, RequestContext.LOCAL);
-        try {
-            return answer.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RequestException refused
-                    ? refused
-                    : new RequestException(ErrorCode.UNAVAILABLE, String.valueOf(e.getCause()));
-        } catch (TimeoutException e) {
-            answer.cancel(true);
-            throw new RequestException(ErrorCode.TIMEOUT, "no response within " + atMost.toSeconds() + " s");
-        }
     }
 
     /** A change that fails because the metadata leader was lost reports {@code INTERNAL}, and a join is safe to retry. */

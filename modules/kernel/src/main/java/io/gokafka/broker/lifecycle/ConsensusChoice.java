@@ -27,11 +27,6 @@ record ConsensusChoice(String name, boolean followsCluster, Consumer<String> che
         return chosen;
     }
 
-    /** The plugin for a cluster that this broker bootstraps alone. Such a cluster always starts at the newest feature level. */
-    String alone() {
-        return followsCluster ? PluginKeys.DEFAULT_CONSENSUS : name;
-    }
-
     /** Whether the broker proposes its plugin only because it is the default. */
     boolean acceptsAny() {
         return followsCluster && name.equals(PluginKeys.DEFAULT_CONSENSUS);
@@ -39,8 +34,7 @@ record ConsensusChoice(String name, boolean followsCluster, Consumer<String> che
 
     /**
      * What this broker proposes after hearing from the other founders. Unless configured, it gives up the default for any other proposal,
-     * because that founder may be configured, hold the feature level, or run an older version, which waits until all the others use its
-     * plugin.
+     * because that founder may be configured, or run the previous release and hold the feature level.
      *
      * @param proposals an element is empty for a founder that reports no plugin
      */

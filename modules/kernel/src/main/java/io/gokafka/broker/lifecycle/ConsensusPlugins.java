@@ -35,17 +35,10 @@ record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
                         ConsensusFile.read(directory).orElse(ConsensusNames.BUILTIN));
     }
 
-    /**
-     * Returns the choice for an empty data directory.
-     *
-     * @param holdsLevel whether the broker would bootstrap at the feature level of older versions, where the default plugin is missing
-     *     features
-     */
-    ConsensusChoice ofEmptyDirectory(boolean holdsLevel) {
+    /** Returns the choice for an empty data directory. */
+    ConsensusChoice ofEmptyDirectory() {
         return new ConsensusChoice(
-                holdsLevel && !isConfigured()
-                        ? ConsensusNames.BUILTIN
-                        : config.settings().get(PluginKeys.CONSENSUS),
+                config.settings().get(PluginKeys.CONSENSUS),
                 !isConfigured(),
                 name -> LoadedPlugins.checkSecurity(config.settings(), neededBy("the cluster", name)));
     }

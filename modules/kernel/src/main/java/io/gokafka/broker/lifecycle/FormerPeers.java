@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Gives the members of an existing cluster time to make contact before a broker with an empty disk bootstraps a new one. The disk may be a
  * replacement, and members keep probing the addresses of a missing member.
  *
- * <p>Members running this version send {@link ContactBroker}. Members of any version connect to the replication address.
+ * <p>Members both send {@link ContactBroker} and connect to the replication address.
  *
  * <p>Threading: confined to the startup thread.
  */

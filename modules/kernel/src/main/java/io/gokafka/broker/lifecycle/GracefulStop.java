@@ -98,9 +98,6 @@ record GracefulStop(
         long handedOverAt = nanos.getAsLong();
         while (mayWait(deadline) && expectsRefresh(Duration.ofNanos(nanos.getAsLong() - handedOverAt))) {
             Thread.sleep(PAUSE);
-            if (evict.getAsBoolean()) { // an older broker has handed leadership back
-                handOver(List.of(), deadline);
-            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.http.HttpBootstrap;
+import io.gokafka.broker.peer.DirectCall;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -137,7 +138,7 @@ final class JoinAddresses {
         }
         try {
             DescribeFounding.Result answer =
-                    ClusterJoin.submit(connections, targets.getFirst(), new DescribeFounding(), ONE_TRY);
+                    DirectCall.submit(connections, targets.getFirst(), new DescribeFounding(), ONE_TRY);
             if (targets.contains(address)) {
                 direct.add(address);
             }

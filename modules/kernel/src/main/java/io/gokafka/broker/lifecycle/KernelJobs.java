@@ -67,6 +67,10 @@ record KernelJobs(BrokerBase base, BrokerDisk disk, BrokerReplicas replicas, Clo
                         ReplayBound.INTERVAL,
                         () -> bound.pass(
                                 replicas.all().stream().map(Replica::unsaved).toList())));
+    }
+
+    /** Starts the jobs that delete records. */
+    void startCleanupJobs() {
         parts.add(
                 "retention",
                 new RetentionSchedule(

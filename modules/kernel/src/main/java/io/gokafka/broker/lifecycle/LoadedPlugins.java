@@ -10,6 +10,7 @@ import io.gokafka.api.security.ClientSecurity;
 import io.gokafka.api.security.SecurityMode;
 import io.gokafka.api.security.Tls;
 import io.gokafka.api.source.SourceProvider;
+import io.gokafka.api.storage.StorageContext;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.api.transport.ClientTransportProvider;
 import io.gokafka.api.transport.TransportProvider;
@@ -23,6 +24,8 @@ import io.gokafka.broker.extension.BrokerFeature;
 import io.gokafka.broker.extension.ObjectStores;
 import java.lang.System.Logger.Level;
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -179,6 +182,11 @@ record LoadedPlugins(
         values.putAll(settings.withAliases(consensus.settingAliases()).values());
         values.replace(PluginKeys.CONSENSUS.name(), consensus.name()); // the stored name, even if an alias was set
         return new BrokerSettings(new Settings(values), described.keys());
+    }
+
+    /** The context for a storage engine in one directory. */
+    StorageContext storageContext(String storage, Path folder) {
+        return new StorageContext(folder, settingsWith(storage).settings(), Clock.systemUTC());
     }
 
     /** The plugin names, for display. */

@@ -4,13 +4,11 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.BrokerReport;
 import io.gokafka.api.request.BrokerReport.DiskMark;
-import io.gokafka.api.request.BrokerReport.DiskState;
-import io.gokafka.api.request.BrokerReport.Stage;
 import io.gokafka.api.request.ContactBroker;
-import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.identity.Applicant.Answer;
+import io.gokafka.broker.peer.DirectCall;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -32,8 +29,6 @@ record MemberCalls(OwnProcess own, ClientTransport connections) {
 
     /** Once one broker has responded, a silent one is most likely down. */
     private static final Duration AFTER_FIRST_ANSWER = Duration.ofSeconds(1);
-
-    static final UUID UNKNOWN_PROCESS = new UUID(0, 0);
 
     /** Calls all addresses in parallel, without inviting anyone. Omits brokers that are down, unresponsive or not in a cluster. */
     List<Answer> askAll(Collection<HostPort> addresses) throws InterruptedException {
@@ -73,12 +68,12 @@ record MemberCalls(OwnProcess own, ClientTransport connections) {
                 Optional.of(own.identity().broker()),
                 atAddress);
         try {
-            ContactBroker.Result result = ClusterJoin.submit(connections, address, request, TIMEOUT);
-            if (result.clusterId().isEmpty()) {
+            ContactBroker.Result result = DirectCall.submit(connections, address, request, TIMEOUT);
+            if (result.clusterId().isEmpty() || result.report().isEmpty()) {
                 return Optional.empty();
             }
-            BrokerReport report = result.report().isPresent() ? result.report().get() : ofEarlierVersion(address);
-            Optional<DiskMark> before = result.report().map(told -> seen.get(told.id()));
+            BrokerReport report = result.report().get();
+            Optional<DiskMark> before = Optional.ofNullable(seen.get(report.id()));
             return report.process().equals(own.progress().process())
                     ? Optional.empty()
                     : Optional.of(new Answer(address, result.clusterId().get(), result.fenced(), report, before));
@@ -86,22 +81,5 @@ record MemberCalls(OwnProcess own, ClientTransport connections) {
             LOG.log(Level.TRACE, "No response from {0}: {1}", address, e.getMessage());
             return Optional.empty();
         }
-    }
-
-    private BrokerReport ofEarlierVersion(HostPort address) throws InterruptedException {
-        DescribeFounding.Founder broker = ClusterJoin.submit(connections, address, new DescribeFounding(), TIMEOUT)
-                .broker();
-        return new BrokerReport(
-                broker.id(),
-                broker.directory(),
-                UNKNOWN_PROCESS,
-                Stage.ADMITTED,
-                false,
-                DiskState.WELL,
-                List.of(),
-                0,
-                Optional.empty(),
-                false,
-                Map.of());
     }
 }

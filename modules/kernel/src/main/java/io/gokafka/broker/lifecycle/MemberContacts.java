@@ -142,12 +142,11 @@ final class MemberContacts implements AutoCloseable {
         });
     }
 
-    /** A broker that is down has to start up before it serves. Early versions do not report a stage. */
+    /** A broker that is down has to start up before it serves.  */
     private void noteStage(BrokerId member, Optional<Answer> answer) {
         Optional<Boolean> serves = answer.map(Answer::report)
                 .filter(report -> report.id().equals(member))
-                .map(report ->
-                        report.stage() == Stage.SERVING || report.process().equals(MemberCalls.UNKNOWN_PROCESS));
+                .map(report -> report.stage() == Stage.SERVING);
         if (serves.orElse(false)) {
             kernel.directory().starting().serving(member);
         } else if (serves.isPresent() || !kernel.directory().alive().contains(member)) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -39,7 +40,7 @@ final class Membership implements AutoCloseable {
     private final Map<String, HostPort> endpoints;
     private final Optional<String> rack;
     private final List<DescribeFounding.Founder> founders;
-    private final FoundingLevel foundingLevel;
+    private final Function<List<DescribeFounding.Founder>, FeatureLevel> foundingLevel;
     private final ClusterMetadata metadata;
     private final Consensus consensus;
     private final MetadataLeader leader;
@@ -68,7 +69,7 @@ final class Membership implements AutoCloseable {
             Optional<String> rack,
             Supplier<Map<BrokerId, HostPort>> lost,
             Map<BrokerId, HostPort> configured,
-            FoundingLevel foundingLevel) {
+            Function<List<DescribeFounding.Founder>, FeatureLevel> foundingLevel) {
         this.foundingLevel = foundingLevel;
         this.configured = configured;
         this.lost = lost;
@@ -104,8 +105,11 @@ final class Membership implements AutoCloseable {
         if (image.broker(identity().broker()).isPresent()) {
             seenAsMember = true;
             followPeers(image);
+            if (!FeatureLevel.BASE.includes(image.level())) { // not even the previous release can read the metadata now
+                directory.closeToOlderVersions();
+            }
             if (image.lacksRack(identity().broker(), rack)) {
-                register(); // the cluster has gained rack support since registration
+                register(); // racks are not recorded behind the level gate
             }
         } else if (seenAsMember) {
             removed.complete(null);
@@ -153,7 +157,7 @@ final class Membership implements AutoCloseable {
     private CompletableFuture<Long> joinHere(JoinCluster request) {
         return founders.isEmpty() || !metadata.image().brokers().isEmpty()
                 ? metadata.join(request)
-                : metadata.found(founders, foundingLevel.among(founders)).thenCompose(_ -> metadata.join(request));
+                : metadata.found(founders, foundingLevel.apply(founders)).thenCompose(_ -> metadata.join(request));
     }
 
     private String adviceWhenAlone() {

@@ -1,14 +1,12 @@
 package io.gokafka.broker.lifecycle;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.consensus.Consensus;
 import io.gokafka.api.request.BrokerReport;
 import io.gokafka.api.request.BrokerReport.DiskState;
 import io.gokafka.api.request.BrokerReport.Stage;
 import io.gokafka.api.request.ContactBroker;
 import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.Identity;
-import io.gokafka.broker.disk.DiskStates;
 import io.gokafka.broker.identity.AdmissionRules;
 import io.gokafka.broker.identity.DiskProgress;
 import io.gokafka.broker.metadata.ClusterImage;
@@ -27,15 +25,14 @@ import java.util.function.Supplier;
 final class OwnProcess {
     private static final System.Logger LOG = System.getLogger(OwnProcess.class.getName());
 
-    private record Kernel(ClusterMetadata metadata, Consensus consensus, DiskStates disks) {}
-
     private final Identity identity;
     private final DiskProgress progress;
+    private final CoreHandle core;
 
     private volatile Stage stage = Stage.STARTING;
-    private volatile Optional<Kernel> kernel = Optional.empty();
 
-    OwnProcess(Identity identity, DiskProgress progress) {
+    OwnProcess(Identity identity, DiskProgress progress, CoreHandle core) {
+        this.core = core;
         this.identity = identity;
         this.progress = progress;
     }
@@ -55,10 +52,6 @@ final class OwnProcess {
 
     void reach(Stage next) {
         stage = next;
-    }
-
-    void wire(ClusterMetadata metadata, Consensus consensus, DiskStates disks) {
-        kernel = Optional.of(new Kernel(metadata, consensus, disks));
     }
 
     /** Supplies an image whose addresses are safe to call. A fork's metadata starts out with the original cluster's addresses. */
@@ -102,12 +95,15 @@ final class OwnProcess {
                 identity.directory(),
                 progress.process(),
                 stage,
-                kernel.flatMap(parts -> parts.metadata.leader()).isPresent(),
-                kernel.map(parts -> parts.disks.of(identity.broker())).orElse(DiskState.WELL),
+                core.kernel().flatMap(kernel -> kernel.metadata().leader()).isPresent(),
+                core.kernel()
+                        .map(kernel -> kernel.directory().disks().of(identity.broker()))
+                        .orElse(DiskState.WELL),
                 progress.history().marks(),
                 progress.createdAt(),
                 caller.flatMap(progress::seenOf),
-                kernel.flatMap(parts -> caller.filter(parts.consensus.reachable()::contains))
+                core.view()
+                        .flatMap(view -> caller.filter(view.consensus().reachable()::contains))
                         .isPresent(),
                 isOfMember ? Map.of() : progress.addresses());
     }

@@ -187,7 +187,7 @@ final class PeerAnswers {
 
     private synchronized Founder self() {
         if (self == null) {
-            throw new RequestException(ErrorCode.UNAVAILABLE, "the broker is starting up; try again in a moment");
+            throw new RequestException(ErrorCode.UNAVAILABLE, RequestRouter.STARTING);
         }
         return self;
     }

@@ -1,6 +1,5 @@
 package io.gokafka.broker.lifecycle;
 
-import io.gokafka.api.HostPort;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.config.IdentityKeys;
 import io.gokafka.broker.datadir.LostBrokers;
@@ -10,8 +9,12 @@ import io.gokafka.broker.peer.OtherClusters;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.request.KernelServices;
 import io.gokafka.broker.thread.Worker;
+import io.gokafka.broker.upgrade.LevelGate;
+import io.gokafka.broker.upgrade.LevelOffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps this broker in contact with its cluster, and lets it serve clients once the cluster has registered this run. */
 final class Registration {
@@ -45,21 +48,22 @@ final class Registration {
                         () -> lost.map(LostBrokerWatch::addresses).orElse(Map.of())));
     }
 
-    void register(Map<String, HostPort> endpoints, KernelServices kernel, ClockJobs clocks) {
+    /** @param featuresStarted completes after the gate has opened */
+    void register(KernelServices kernel, ClockJobs clocks, LevelGate gate, CompletableFuture<Void> featuresStarted) {
         RunningBroker running = base.running();
-        FoundingLevel.Offer offer = FoundingLevel.Offer.of(base.id(), base.setting(IdentityKeys.HOLD_FEATURE_LEVEL));
+        LevelOffer offer = LevelOffer.of(base.id(), base.setting(IdentityKeys.HOLD_FEATURE_LEVEL));
         Membership membership = parts.add(
                 "membership",
                 new Membership(
                         base.directory(),
-                        endpoints,
+                        base.listeners().endpoints(),
                         metadata,
                         base.consensus(),
                         kernel.leader(),
                         base.setting(IdentityKeys.RACK),
                         () -> lost.map(LostBrokerWatch::raftAddresses).orElse(Map.of()),
                         base.config().raftPeers(),
-                        new FoundingLevel(base.connections(), peers.transport(), offer)));
+                        founders -> offer.among(founders, base.connections(), peers.transport())));
         var _ = membership
                 .removed()
                 .thenRun(() ->
@@ -72,11 +76,22 @@ final class Registration {
             } else if (base.identityGuard()
                     .allowsService(MemberContacts.addresses(metadata.image().brokers(), peers.transport()))) {
                 clocks.compareIfUnknown();
-                base.router().open(kernel.failures());
-                base.status().set(new Readiness.Ready());
-                running.ready().complete(null);
+                if (!featuresStarted.isDone()) {
+                    base.router().openRestricted(kernel.failures(), gate::check);
+                }
+                var _ = featuresStarted.whenComplete((_, failure) -> serve(kernel, failure));
             }
         });
+    }
+
+    private void serve(KernelServices kernel, @Nullable Throwable failure) {
+        if (failure != null) {
+            base.running().fail(failure);
+            return;
+        }
+        base.router().open(kernel.failures());
+        base.status().set(new Readiness.Ready());
+        base.running().ready().complete(null);
     }
 
     private LostBrokerWatch watch(LostBrokers found, OtherClusters others) {

@@ -4,7 +4,6 @@ import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.broker.hosting.Absence;
-import io.gokafka.broker.hosting.HostedPartitions;
 import io.gokafka.broker.http.ClusterView;
 import io.gokafka.broker.http.HttpAnswer;
 import io.gokafka.broker.http.HttpRequest;
@@ -12,39 +11,34 @@ import io.gokafka.broker.http.HttpRoutes;
 import io.gokafka.broker.http.Readiness;
 import io.gokafka.broker.http.StatusSource;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
-import io.gokafka.broker.metadata.control.ClusterMetadata;
-import io.gokafka.broker.request.ClusterDirectory;
+import io.gokafka.broker.request.KernelServices;
+import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.text.RecoveryAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** What the status server shows. Until the broker is wired up, it reports that the broker is starting. */
+/** What the status server shows. Until the core is built, it reports that the broker is starting. */
 final class StatusView implements StatusSource {
     private static final int MAX_REMARKS = 10;
 
     /** By this time, a starting broker has found the metadata leader, if there is one. */
     private static final Duration USUAL_START = Duration.ofSeconds(10);
 
-    private record Sources(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {}
-
     private final BrokerId self;
+    private final CoreHandle core;
     private final long startedAt = System.nanoTime();
     private volatile Optional<BrokerInfo> info = Optional.empty();
-    private volatile @Nullable Sources sources;
-    private volatile @Nullable InSyncCheck inSync;
-    private volatile @Nullable List<HttpRoutes> routes;
     private volatile Optional<String> suspension = Optional.empty();
     private volatile Optional<String> repair = Optional.empty();
     private volatile Readiness readiness = new Readiness.NotReady("starting up");
 
-    StatusView(BrokerId self) {
+    StatusView(BrokerId self, CoreHandle core) {
+        this.core = core;
         this.self = self;
     }
 
@@ -57,23 +51,11 @@ final class StatusView implements StatusSource {
         return info;
     }
 
-    void wire(ClusterDirectory directory, ClusterMetadata metadata, HostedPartitions hosted) {
-        sources = new Sources(directory, metadata, hosted);
-    }
-
-    void checkSyncWith(InSyncCheck check) {
-        inSync = check;
-    }
-
-    void serve(List<HttpRoutes> ofFeatures) {
-        routes = ofFeatures;
-    }
-
     @Override
     public Optional<HttpAnswer> page(HttpRequest request) throws InterruptedException {
-        List<HttpRoutes> all = routes;
+        List<HttpRoutes> all = core.view().flatMap(view -> view.routes().get()).orElse(null);
         if (all == null) {
-            return Optional.of(HttpAnswer.error(503, "the broker is starting up; try again in a moment"));
+            return Optional.of(HttpAnswer.error(503, RequestRouter.STARTING));
         }
         for (HttpRoutes each : all) {
             Optional<HttpAnswer> answer = each.answer(request);
@@ -102,15 +84,16 @@ final class StatusView implements StatusSource {
     public Readiness readiness() {
         return suspension
                 .or(() -> repair)
+                .or(() -> core.view().flatMap(view -> view.gate().reason()))
                 .<Readiness>map(Readiness.NotReady::new)
                 .orElseGet(this::readinessInService);
     }
 
     private Readiness readinessInService() {
-        Sources from = sources;
+        KernelServices from = core.kernel().orElse(null);
         if (readiness instanceof Readiness.Ready
                 && from != null
-                && from.metadata.leader().isEmpty()) {
+                && from.metadata().leader().isEmpty()) {
             return new Readiness.NotReady(RecoveryAdvice.NO_LEADER);
         }
         Optional<String> rebuild = Optional.ofNullable(from).flatMap(StatusView::indexRebuild);
@@ -125,40 +108,40 @@ final class StatusView implements StatusSource {
 
     @Override
     public List<String> replicasNotInSync(boolean toleratesFullMajority) throws InterruptedException {
-        Sources from = Objects.requireNonNull(sources, "a ready broker is wired");
-        InSyncCheck.Result found =
-                Objects.requireNonNull(inSync, "a ready broker is wired").probe();
+        CoreHandle.View view = core.view().orElseThrow(); // the broker is ready
+        KernelServices from = view.kernel();
+        InSyncCheck.Result found = view.inSync().probe();
         return toleratesFullMajority && found.hasOnlyFullPartitions()
                 ? found.notInSync()
                 : Stream.concat(diskProblem(from).stream(), found.notInSync().stream())
                         .toList();
     }
 
-    private Optional<String> diskProblem(Sources from) {
-        return switch (from.directory.disks().of(self)) {
+    private Optional<String> diskProblem(KernelServices from) {
+        return switch (from.directory().disks().of(self)) {
             case FULL -> Optional.of("the disk is full");
             case STALLED -> Optional.of("the disk is stalled");
             case WELL, SLOW -> indexRebuild(from);
         };
     }
 
-    private static Optional<String> indexRebuild(Sources from) {
-        int files = from.directory.disks().unindexedFiles();
+    private static Optional<String> indexRebuild(KernelServices from) {
+        int files = from.directory().disks().unindexedFiles();
         return files == 0 ? Optional.empty() : Optional.of("the index is being rebuilt; files left: " + files);
     }
 
     /** Whether there is still no metadata leader when a normal startup would have finished. False while the index is being rebuilt. */
     boolean waitsForMajority() {
-        Sources from = sources;
+        KernelServices from = core.kernel().orElse(null);
         return from != null
-                && from.metadata.leader().isEmpty()
+                && from.metadata().leader().isEmpty()
                 && indexRebuild(from).isEmpty()
                 && System.nanoTime() - startedAt > USUAL_START.toNanos();
     }
 
     /** Lists the partitions that should be available here but are not. Other brokers may serve them, so this broker is still useful. */
-    private List<String> remarks(Sources from) {
-        Map<PartitionKey, Absence> absences = from.hosted.absences().all();
+    private List<String> remarks(KernelServices from) {
+        Map<PartitionKey, Absence> absences = from.hosted().absences().all();
         List<String> remarks = new ArrayList<>();
         diskProblem(from).ifPresent(remarks::add);
         absences.entrySet().stream()
@@ -173,28 +156,29 @@ final class StatusView implements StatusSource {
         return remarks;
     }
 
-    private static String name(Sources from, PartitionKey key) {
-        return from.metadata.image().topicNames().getOrDefault(key.topic(), "a deleted topic") + "-" + key.partition();
+    private static String name(KernelServices from, PartitionKey key) {
+        return from.metadata().image().topicNames().getOrDefault(key.topic(), "a deleted topic") + "-"
+                + key.partition();
     }
 
     @Override
     public ClusterView cluster() {
-        Sources from = sources;
+        KernelServices from = core.kernel().orElse(null);
         if (from == null) {
             return new ClusterView(Optional.empty(), self, Optional.empty(), List.of(), List.of());
         }
         return new ClusterView(
-                Optional.of(from.directory.publicClusterId()),
+                Optional.of(from.directory().publicClusterId()),
                 self,
-                from.metadata.leader(),
-                from.directory.brokers(),
-                from.metadata.image().topics().values().stream()
-                        .map(from.directory::describe)
+                from.metadata().leader(),
+                from.directory().brokers(),
+                from.metadata().image().topics().values().stream()
+                        .map(from.directory()::describe)
                         .map(topic -> view(from, topic))
                         .toList());
     }
 
-    private static ClusterView.Topic view(Sources from, Metadata.Topic topic) {
+    private static ClusterView.Topic view(KernelServices from, Metadata.Topic topic) {
         return new ClusterView.Topic(
                 topic.name(),
                 topic.partitions().stream()
@@ -203,13 +187,13 @@ final class StatusView implements StatusSource {
                                 p.leader(),
                                 p.term(),
                                 p.replicas(),
-                                from.directory.missing(topic.id(), p),
+                                from.directory().missing(topic.id(), p),
                                 highWatermark(from, topic, p)))
                         .toList());
     }
 
-    private static OptionalLong highWatermark(Sources from, Metadata.Topic topic, Metadata.Partition partition) {
-        return from.hosted.find(new PartitionKey(topic.id(), partition.partition())).stream()
+    private static OptionalLong highWatermark(KernelServices from, Metadata.Topic topic, Metadata.Partition partition) {
+        return from.hosted().find(new PartitionKey(topic.id(), partition.partition())).stream()
                 .mapToLong(h -> h.replica().highWatermark().offset())
                 .findFirst();
     }

@@ -30,17 +30,13 @@ record StorageChoice(String storage, String reason, boolean followsCluster) {
                         "the cluster was created by an earlier version or without " + storage + " as its default");
     }
 
-    /**
-     * The default storage engine that this broker proposes when it bootstraps a cluster.
-     *
-     * @param holdsLevel whether the cluster would stay at the feature level of older versions
-     */
-    String proposal(boolean holdsLevel) {
-        return storage.equals(OF_NEW_CLUSTERS) && !holdsLevel ? storage : FALLBACK;
+    /** The default storage engine that this broker proposes when it bootstraps a cluster. */
+    String proposal() {
+        return storage.equals(OF_NEW_CLUSTERS) ? storage : FALLBACK;
     }
 
     /**
-     * Derives a new cluster's default storage engine from all founders' proposals. A founder running an older version proposes nothing.
+     * Derives a new cluster's default storage engine from all founders' proposals.
      */
     static String agreed(List<Optional<String>> proposals) {
         return proposals.stream().distinct().count() == 1 ? proposals.getFirst().orElse(FALLBACK) : FALLBACK;

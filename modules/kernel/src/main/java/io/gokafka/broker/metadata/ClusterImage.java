@@ -27,8 +27,7 @@ import java.util.UUID;
  * @param nextProducerId no producer id at or above this has been allocated
  * @param fenced the data directories that were replaced by empty ones, oldest first; only the most recent are kept
  * @param level the feature level, which limits what brokers may write to replicated logs
- * @param secret the shared secret with which brokers authenticate each other; empty until the {@code Controller} sets it at
- *     {@link FeatureLevel#SECRET}
+ * @param secret the shared secret with which brokers authenticate each other; empty until the {@code Controller} sets it
  * @param groupConfigs consumer group settings by group name; a group without settings has no entry
  * @param outOfService the brokers that are drained or lost
  * @param security users, ACLs and quotas
@@ -68,7 +67,7 @@ public record ClusterImage(
     /** The image before any record has been applied. */
     public static final ClusterImage EMPTY = new ClusterImage(List.of(), Map.of(), Map.of(), Map.of(), 0);
 
-    /** An image at the base feature level. */
+    /** An image without a feature level. */
     public ClusterImage(
             List<ClusterRecord.BrokerRegistered> brokers,
             Map<String, Topic> topics,
@@ -252,12 +251,6 @@ public record ClusterImage(
      * Retention is unlimited while it is paused.
      */
     public Map<String, String> configsOf(Topic topic, BrokerId broker) {
-        if (!level.includes(FeatureLevel.BROKER_CONFIGS)) {
-            // Earlier versions ignore these settings, and so must an upgrade that can still be rolled back.
-            Map<String, String> known = new HashMap<>(topic.configs());
-            known.keySet().removeAll(Set.of("compression.type", "max.decompressed.message.bytes"));
-            return known;
-        }
         Map<String, String> configs =
                 topic.isInternal() ? topic.configs() : brokerConfigs.under(topic.configs(), Optional.of(broker));
         if (!TopicGuards.keepsRecords(this, topic.id())) {
@@ -295,7 +288,7 @@ public record ClusterImage(
 
     /** Whether the broker's recorded rack differs from this one, and the feature level allows recording racks. */
     public boolean lacksRack(BrokerId id, Optional<String> rack) {
-        return level.includes(FeatureLevel.RACKS) && !rack(id).equals(rack);
+        return level.includes(FeatureLevel.BASE) && !rack(id).equals(rack);
     }
 
     /** Whether the name belongs to an internal topic, or is reserved for one that does not exist yet. */

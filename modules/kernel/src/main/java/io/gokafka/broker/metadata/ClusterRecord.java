@@ -206,7 +206,7 @@ public sealed interface ClusterRecord {
      *
      * @param credentials empty if the user is deleted
      * @param isRemembered whether a deletion leaves a tombstone, because the user is in the initial users file or may have a certificate
-     * @param change how the credentials were set; empty below {@link FeatureLevel#ACCOUNTS}, and when the user is deleted
+     * @param change how the credentials were set; empty in records from early releases, and when the user is deleted
      */
     record UserChanged(
             String name, List<ScramCredential> credentials, boolean isRemembered, Optional<PasswordChange> change)

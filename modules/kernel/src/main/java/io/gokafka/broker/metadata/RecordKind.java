@@ -21,26 +21,26 @@ public enum RecordKind {
     /** Requires no level, because it introduces one: {@code LevelDecisions.raise} writes it only once all brokers support the new level. */
     LEVEL_RAISED(11, 1, FeatureLevel.NONE),
 
-    SECRET_SET(12, 1, FeatureLevel.SECRET),
-    GROUP_CONFIGURED(13, 1, FeatureLevel.GROUP_CONFIGS),
-    ACLS_CHANGED(14, 1, FeatureLevel.SECURITY),
-    USER_CHANGED(15, 1, FeatureLevel.SECURITY),
-    QUOTAS_CHANGED(16, 1, FeatureLevel.SECURITY),
-    RACK_SET(17, 1, FeatureLevel.RACKS),
-    DIRECTORY_FENCED(18, 1, FeatureLevel.OPERATIONS),
-    THROTTLE_SET(25, 1, FeatureLevel.OPERATIONS),
-    DRAIN_SET(22, 1, FeatureLevel.OPERATIONS),
-    LOSS_SET(23, 1, FeatureLevel.OPERATIONS),
-    OWNER_DELETED(33, 1, FeatureLevel.LINKS),
-    COPY_SET(34, 1, FeatureLevel.LINKS),
-    BROKER_CONFIGURED(35, 1, FeatureLevel.BROKER_CONFIGS),
-    DELAY_LOWERED(36, 1, FeatureLevel.BROKER_CONFIGS),
-    RETENTION_PAUSED(40, 1, FeatureLevel.BACKUPS),
+    SECRET_SET(12, 1, FeatureLevel.BASE),
+    GROUP_CONFIGURED(13, 1, FeatureLevel.BASE),
+    ACLS_CHANGED(14, 1, FeatureLevel.BASE),
+    USER_CHANGED(15, 1, FeatureLevel.BASE),
+    QUOTAS_CHANGED(16, 1, FeatureLevel.BASE),
+    RACK_SET(17, 1, FeatureLevel.BASE),
+    DIRECTORY_FENCED(18, 1, FeatureLevel.BASE),
+    THROTTLE_SET(25, 1, FeatureLevel.BASE),
+    DRAIN_SET(22, 1, FeatureLevel.BASE),
+    LOSS_SET(23, 1, FeatureLevel.BASE),
+    OWNER_DELETED(33, 1, FeatureLevel.BASE),
+    COPY_SET(34, 1, FeatureLevel.BASE),
+    BROKER_CONFIGURED(35, 1, FeatureLevel.BASE),
+    DELAY_LOWERED(36, 1, FeatureLevel.BASE),
+    RETENTION_PAUSED(40, 1, FeatureLevel.BASE),
     ENDS_KEPT(50, 1, FeatureLevel.REMOVALS),
     TOPIC_RESTORED(51, 1, FeatureLevel.REMOVALS),
     USER_DELETED(52, 1, FeatureLevel.REMOVALS),
-    USER_CHANGED_V2(15, 2, FeatureLevel.ACCOUNTS),
-    QUOTAS_CHANGED_V2(16, 2, FeatureLevel.ACCOUNTS);
+    USER_CHANGED_V2(15, 2, FeatureLevel.BASE),
+    QUOTAS_CHANGED_V2(16, 2, FeatureLevel.BASE);
 
     private static final RecordKind[] ALL = values();
 

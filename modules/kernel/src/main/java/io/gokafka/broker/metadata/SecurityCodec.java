@@ -12,7 +12,6 @@ import io.gokafka.broker.metadata.ClusterRecord.AclsChanged;
 import io.gokafka.broker.metadata.ClusterRecord.QuotasChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserDeleted;
-import io.gokafka.broker.state.FeatureLevel;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -113,8 +112,8 @@ final class SecurityCodec {
     static RecordKind write(QuotasChanged change, DataOutputStream out) throws IOException {
         writeOptional(change.entity().user(), out);
         writeOptional(change.entity().clientId(), out);
-        boolean isV2 = !SecurityImage.levelOf(change.entity(), change.quotas().keySet())
-                .equals(FeatureLevel.SECURITY);
+        boolean isV2 =
+                change.entity().ip().isPresent() || change.quotas().containsKey(QuotaType.CONTROLLER_MUTATION_RATE);
         if (isV2) {
             writeOptional(change.entity().ip(), out);
         }

@@ -8,7 +8,6 @@ import io.gokafka.broker.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * An immutable snapshot of users, ACLs and quotas. The same instance is reused until one of them changes.
@@ -46,12 +45,5 @@ public record SecurityImage(
     public boolean isDeleted(String user, List<ScramCredential> initial) {
         List<ScramCredential> stored = users.get(user);
         return stored != null && stored.isEmpty() && (initial.isEmpty() || deletions.containsKey(user));
-    }
-
-    /** The lowest feature level at which all brokers can read these quotas. */
-    public static FeatureLevel levelOf(QuotaEntity entity, Set<QuotaType> types) {
-        return entity.ip().isPresent() || types.contains(QuotaType.CONTROLLER_MUTATION_RATE)
-                ? FeatureLevel.ACCOUNTS
-                : FeatureLevel.SECURITY;
     }
 }

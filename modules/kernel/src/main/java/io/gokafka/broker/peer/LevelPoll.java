@@ -80,7 +80,7 @@ public final class LevelPoll {
     }
 
     /** The IDs of the members that are holding the level back with {@code hold-feature-level}. */
-    List<String> holders() {
+    public List<String> holders() {
         return answers.stream()
                 .filter(Answer::holds)
                 .map(answer -> answer.broker().value())

@@ -69,7 +69,7 @@ public final class LevelUpgrade implements AutoCloseable {
         if (!behind.isEmpty()) {
             logWait(image.level(), "all brokers support level " + newest + ": " + String.join(", ", behind));
         }
-        if (!image.level().includes(poll.common())) {
+        if (poll.common().includes(FeatureLevel.BASE) && !image.level().includes(poll.common())) {
             raise(poll.common(), image.brokers());
         }
     }

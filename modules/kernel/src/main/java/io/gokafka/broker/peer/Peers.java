@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  * <p>Threading: thread-safe; requests block.
  */
 public final class Peers {
-    /** The client ID of inter-broker requests, by which old versions recognize them. */
+    /** The client ID of inter-broker requests, which identifies them until the cluster has a secret. */
     public static final String CLIENT_ID = "__broker";
 
     private static final Duration ONE_TRY = Duration.ofSeconds(5);
@@ -116,19 +116,10 @@ public final class Peers {
         throw sent.giveUp("within " + timeout.toMillis() + " ms");
     }
 
-    /** Like {@link #ask}, but the member handles it as a client request. */
-    public <R extends Response> R askAsClient(BrokerId broker, Request<R> request, Duration timeout)
-            throws InterruptedException {
-        return send(broker, request, new RequestContext("gokafka", "broker")).await(timeout);
-    }
-
     private <R extends Response> Sent<R> send(BrokerId broker, Request<R> request) {
         BrokerProof proof =
                 image.get().secret().map(secret -> secret.proofFor(broker)).orElse(BrokerProof.NONE);
-        return send(broker, request, new RequestContext(CLIENT_ID, "broker", proof));
-    }
-
-    private <R extends Response> Sent<R> send(BrokerId broker, Request<R> request, RequestContext context) {
+        RequestContext context = new RequestContext(CLIENT_ID, "broker", proof);
         Optional<HostPort> address = image.get()
                 .broker(broker)
                 .flatMap(b -> Optional.ofNullable(b.endpoints().get(transport)));
@@ -168,10 +159,7 @@ public final class Peers {
                     .leaders()
                     .forEach(answer -> answers.leaders().put(key(answer.partition()), answer));
         } catch (RequestException e) {
-            if (e.code() == ErrorCode.UNSUPPORTED) {
-                question.partitions()
-                        .forEach(partition -> answers.ofEarlierVersions().add(key(partition)));
-            }
+            // Its partitions stay unconfirmed, and the caller asks again.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -198,7 +186,7 @@ public final class Peers {
 
     /**
      * Asks a member to prove that it leads a partition in a term, and that the term's first entry, which lists the voters, is committed.
-     * This works with every version, because only such a leader returns the log end offset.
+     * Only such a leader returns the log end offset.
      *
      * @throws RequestException if the member does not prove it
      */

@@ -10,14 +10,11 @@ import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
-import io.gokafka.broker.metadata.decision.BrokerConfigDecisions;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Changes and describes the settings of running brokers. */
 record BrokerConfigHandlers(ClusterMetadata metadata, MetadataBarrier barrier, BrokerSettings file) {
-    private static final Duration LEVEL_WITHIN = Duration.ofSeconds(5);
 
     void addTo(RequestRouter router) {
         router.addBlocking(AlterBrokerConfig.class, this::alter);
@@ -26,23 +23,7 @@ record BrokerConfigHandlers(ClusterMetadata metadata, MetadataBarrier barrier, B
 
     private AlterBrokerConfig.Result alter(AlterBrokerConfig request, RequestContext context)
             throws InterruptedException {
-        if (!BrokerConfigDecisions.isApplied(metadata.image(), request)) {
-            // A new cluster reaches this level shortly after it starts.
-            metadata.await(image -> image.level().includes(FeatureLevel.BROKER_CONFIGS), LEVEL_WITHIN);
-        }
-        try {
-            var _ = barrier.change(request, () -> metadata.alterConfig(request), context);
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNSUPPORTED) {
-                throw e;
-            }
-            // Tools also delete values while the metadata leader runs an earlier version, when none can be set.
-            if (!BrokerConfigDecisions.isApplied(metadata.image(), request)) {
-                BrokerConfigDecisions.requireLevel(metadata.image());
-                throw e;
-            }
-        }
-        return new AlterBrokerConfig.Result();
+        return barrier.change(request, () -> metadata.alterConfig(request), context);
     }
 
     private DescribeBrokerConfig.Result describe(Optional<BrokerId> broker) {

@@ -2,7 +2,6 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
@@ -11,7 +10,6 @@ import io.gokafka.broker.peer.Peers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -42,10 +40,10 @@ final class Majorities {
         Map<PartitionKey, TopicPartition> all = partitionsOf(broker, image);
         Map<PartitionKey, TopicPartition> unproven = new LinkedHashMap<>(all);
         unproven.keySet().retainAll(lastUnproven.getOrDefault(broker, Set.of()));
-        removeProven(unproven, broker, image);
+        removeProven(unproven, broker);
         if (unproven.isEmpty()) {
             unproven.putAll(all);
-            removeProven(unproven, broker, image);
+            removeProven(unproven, broker);
         }
         lastUnproven.put(broker, unproven.keySet());
         return List.copyOf(unproven.values());
@@ -68,18 +66,9 @@ final class Majorities {
         return partitions;
     }
 
-    private void removeProven(Map<PartitionKey, TopicPartition> partitions, BrokerId broker, ClusterImage image)
+    private void removeProven(Map<PartitionKey, TopicPartition> partitions, BrokerId broker)
             throws InterruptedException {
         PartitionLeaders.Answers answers = peers.askLeaders(partitions.keySet(), broker, true);
         partitions.keySet().removeAll(answers.leaders().keySet());
-        for (PartitionKey key : answers.ofEarlierVersions()) {
-            ClusterImage.Leader leader = Objects.requireNonNull(image.leaders().get(key));
-            try {
-                peers.confirmLeads(leader.broker(), Objects.requireNonNull(partitions.get(key)), leader.term());
-                partitions.remove(key);
-            } catch (RequestException _) {
-                return;
-            }
-        }
     }
 }

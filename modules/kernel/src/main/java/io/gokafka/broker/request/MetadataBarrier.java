@@ -3,7 +3,7 @@ package io.gokafka.broker.request;
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.GroupStatus;
 import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.ExportState;
+import io.gokafka.api.request.InternalCall;
 import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
@@ -62,7 +62,8 @@ public final class MetadataBarrier {
         final Set<UUID> topics = new HashSet<>();
         boolean isDone;
 
-        @Nullable RequestException failure;
+        @Nullable
+        RequestException failure;
     }
 
     private final ClusterDirectory directory;
@@ -83,10 +84,15 @@ public final class MetadataBarrier {
         this.peers = peers;
         this.users = users;
         this.others = new PeerWaits(
-                broker -> router.isOpen() && directory.alive().contains(broker),
+                broker -> router.acceptsRequests() && directory.alive().contains(broker),
                 broker -> directory.health().suspects().containsKey(broker),
                 System::nanoTime);
         router.addBlocking(AWAIT, (goal, _) -> reach(goal));
+    }
+
+    /** Whether a call is another broker's request to wait for the metadata. */
+    public static boolean isAwait(InternalCall call) {
+        return call.name().equals(AWAIT.name());
     }
 
     /** Makes a change as {@link MetadataLeader#apply} does, and then {@linkplain #await waits} for it. */
@@ -179,10 +185,7 @@ public final class MetadataBarrier {
         try {
             offset = new MetadataLogEnds(metadata, leader).committed(TIMEOUT);
         } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNKNOWN_TOPIC) {
-                throw notApplied(e.getMessage());
-            }
-            offset = committedHere(); // the first release cannot report its committed offset
+            throw notApplied(e.getMessage());
         }
         if (!reach(new Goal(offset, Set.of()))) {
             throw notApplied("it has not caught up with the metadata log; see 'gokafka status'");
@@ -236,17 +239,7 @@ public final class MetadataBarrier {
     }
 
     private boolean ask(BrokerId broker, Goal goal, Duration timeout) throws InterruptedException {
-        try {
-            return AWAIT.ask(
-                    goal, call -> peers.askWhile(() -> directory.alive().contains(broker), broker, call, timeout));
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNSUPPORTED) {
-                throw e;
-            }
-            // Earlier versions catch up before they export the metadata to a client.
-            var _ = peers.askAsClient(broker, new ExportState(ExportState.METADATA, ""), timeout);
-            return true;
-        }
+        return AWAIT.ask(goal, call -> peers.askWhile(() -> directory.alive().contains(broker), broker, call, timeout));
     }
 
     private static void write(Goal goal, DataOutput out) throws IOException {

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Reports how far each broker has replicated the metadata log, as seen by the metadata leader. It is queried as the latest offset of the
  * topic {@code __cluster}: partition 0 returns the high watermark, and partition N the log end offset of broker number N. Reusing
- * ListOffsets avoids a new inter-broker request, and earlier versions simply report an unknown topic.
+ * ListOffsets avoids a new inter-broker request.
  */
 final class MetadataLogEnds {
     static final String TOPIC = LogId.CLUSTER.value();

@@ -16,13 +16,7 @@ record RaiseLevelHandler(KernelServices kernel) {
     private static final System.Logger LOG = System.getLogger(RaiseLevelHandler.class.getName());
 
     RaiseFeatureLevel.Result raise(RaiseFeatureLevel request, RequestContext context) throws InterruptedException {
-        try {
-            return kernel.barrier().change(request, () -> raiseHere(request), context);
-        } catch (RequestException e) {
-            throw e.code() == ErrorCode.UNSUPPORTED
-                    ? refusal("the metadata leader is running an older version. Upgrade all brokers first")
-                    : e;
-        }
+        return kernel.barrier().change(request, () -> raiseHere(request), context);
     }
 
     private CompletableFuture<RaiseFeatureLevel.Result> raiseHere(RaiseFeatureLevel request) {
@@ -60,6 +54,9 @@ record RaiseLevelHandler(KernelServices kernel) {
     private static void check(int used, int wanted, LevelPoll poll) {
         if (wanted < used) {
             throw refusal("the cluster is at level " + used + ", and the level cannot be lowered");
+        }
+        if (wanted < FeatureLevel.BASE.number()) {
+            throw refusal("the lowest level that this version serves at is " + FeatureLevel.BASE + ", not " + wanted);
         }
         if (wanted > poll.highest()) {
             throw refusal("the highest level the brokers support is " + poll.highest() + ", not " + wanted);

@@ -13,6 +13,7 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.Produce;
 import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.RecoverPartition;
+import io.gokafka.api.transport.FetchWatch;
 import io.gokafka.broker.config.BrokerConfig;
 import io.gokafka.broker.config.BrokerSettings;
 import io.gokafka.broker.config.LimitKeys;
@@ -23,6 +24,7 @@ import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PartitionLeader;
 import io.gokafka.broker.security.quota.ClientQuotas;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The handlers for the kernel's own requests. Features add theirs afterward. */
 public final class RequestHandlers {
@@ -31,13 +33,12 @@ public final class RequestHandlers {
     /**
      * Adds the handlers to the kernel's router.
      *
-     * @param topics starts offering partition watches after this call
      * @param plugins the plugin names, for display
      * @param defaultStorage the name of the storage that the cluster assigns to new data directories
+     * @return what transports need from the handlers
      */
-    public static void add(
+    public static TopicIndex.Source add(
             KernelServices kernel,
-            TopicIndex topics,
             BrokerRemoval removal,
             BrokerSettings settings,
             List<String> plugins,
@@ -45,7 +46,7 @@ public final class RequestHandlers {
             ConsensusLimits consensus,
             boolean holdsLevel) {
         RequestRouter router = kernel.router();
-        addPartitionHandlers(kernel, topics, BrokerConfig.from(settings.settings()), consensus);
+        Supplier<FetchWatch> watches = addPartitionHandlers(kernel, BrokerConfig.from(settings.settings()), consensus);
         router.add(
                 DescribeBroker.class,
                 new DescribeBrokerHandler(
@@ -72,10 +73,11 @@ public final class RequestHandlers {
                 .addTo(router);
         new SecurityHandlers(kernel.metadata(), kernel.barrier(), kernel.security()).addTo(router);
         router.tellFeatures(() -> FeatureVersions.at(kernel.directory().level()));
+        return new TopicIndex.Source(kernel.directory(), watches);
     }
 
-    private static void addPartitionHandlers(
-            KernelServices kernel, TopicIndex topics, BrokerConfig config, ConsensusLimits consensus) {
+    private static Supplier<FetchWatch> addPartitionHandlers(
+            KernelServices kernel, BrokerConfig config, ConsensusLimits consensus) {
         RequestRouter router = kernel.router();
         ClusterMetadata metadata = kernel.metadata();
         ClusterDirectory directory = kernel.directory();
@@ -95,7 +97,6 @@ public final class RequestHandlers {
                 new ProduceHandler(
                         lookup, (request, client) -> kernel.security().checkCondition(request, client, router)));
         FetchHandler fetch = new FetchHandler(lookup, failures);
-        topics.watchBy(() -> new WatchedPartitions(lookup, failures));
         ClientQuotas quotas = kernel.security().quotas();
         router.add(Fetch.class, (request, context) -> fetch.handle(quotas.limit(request, context), context));
         new PartitionHandlers(
@@ -120,5 +121,6 @@ public final class RequestHandlers {
                         new UncleanElection.Wish(request.partition(), false),
                         request.needed(),
                         context));
+        return () -> new WatchedPartitions(lookup, failures);
     }
 }

@@ -31,15 +31,27 @@ import org.jspecify.annotations.Nullable;
  * can listen before the broker is ready. {@linkplain #addEarly Early} requests are exempt.
  */
 public final class RequestRouter implements Requests {
+    /** The error message while the broker is starting. */
+    public static final String STARTING = "the broker is starting up; try again in a moment";
+
     private final InternalCalls internalCalls = new InternalCalls();
     private final Map<Class<?>, Handler<?, ?>> handlers = new HashMap<>(Map.of(InternalCall.class, internalCalls));
     private final Map<Class<?>, Handler<?, ?>> early = new ConcurrentHashMap<>();
     private volatile @Nullable Failures failures;
     private volatile Supplier<List<Feature>> features = List::of;
-    private volatile BooleanSupplier waitsForMajority = () -> false;
+    private final BooleanSupplier waitsForMajority;
+    private volatile @Nullable BiConsumer<Request<?>, RequestContext> restriction;
     private volatile @Nullable String suspension;
-    private boolean closed;
-    private volatile String refusal = "the broker is starting up; try again in a moment";
+    private volatile boolean closed;
+
+    /**
+     * Creates a router that is not open yet.
+     *
+     * @param waitsForMajority whether startup is waiting for a majority of the metadata voters, so that rejections can say so; must not block
+     */
+    public RequestRouter(BooleanSupplier waitsForMajority) {
+        this.waitsForMajority = waitsForMajority;
+    }
 
     /** Adds a handler; call before {@link #open}. Throws {@link IllegalStateException} if the request type already has one. */
     public <Q extends Request<R>, R extends Response> void add(Class<Q> kind, Handler<Q, R> handler) {
@@ -119,17 +131,18 @@ public final class RequestRouter implements Requests {
         features = source;
     }
 
-    /**
-     * Sets the check for whether startup is waiting for a majority of the metadata voters, so that rejections can say so. It must not
-     * block.
-     */
-    public void explainStart(BooleanSupplier waits) {
-        waitsForMajority = waits;
-    }
-
     /** Starts serving requests. */
     public synchronized void open(Failures mapping) {
         if (!closed) {
+            restriction = null;
+            failures = mapping;
+        }
+    }
+
+    /** Serves only the requests that pass a check, which rejects by throwing {@link RequestException}, until {@link #open} is called. */
+    public synchronized void openRestricted(Failures mapping, BiConsumer<Request<?>, RequestContext> check) {
+        if (!closed) {
+            restriction = check;
             failures = mapping;
         }
     }
@@ -147,14 +160,17 @@ public final class RequestRouter implements Requests {
     /** Rejects requests from now on. */
     public synchronized void close() {
         closed = true;
-        waitsForMajority = () -> false;
-        refusal = "the broker is shutting down; try another broker";
         failures = null;
+    }
+
+    /** Whether the router is open or {@linkplain #openRestricted restricted}. Either way, the broker's metadata is current. */
+    public boolean acceptsRequests() {
+        return failures != null && suspension == null;
     }
 
     @Override
     public boolean isOpen() {
-        return failures != null && suspension == null;
+        return acceptsRequests() && restriction == null;
     }
 
     @Override
@@ -176,6 +192,10 @@ public final class RequestRouter implements Requests {
         }
         CompletableFuture<R> answer;
         try {
+            BiConsumer<Request<?>, RequestContext> check = restriction;
+            if (check != null && earlyHandlerOf(request) == null) {
+                check.accept(request, context);
+            }
             answer = handlerOf(request).handle(request, context);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -228,7 +248,10 @@ public final class RequestRouter implements Requests {
     }
 
     private String refusal() {
-        return waitsForMajority.getAsBoolean() ? "the broker is starting up: " + RecoveryAdvice.NO_LEADER : refusal;
+        if (closed) {
+            return "the broker is shutting down; try another broker";
+        }
+        return waitsForMajority.getAsBoolean() ? "the broker is starting up: " + RecoveryAdvice.NO_LEADER : STARTING;
     }
 
     @SuppressWarnings("unchecked") // add() pairs each kind with a handler of its type

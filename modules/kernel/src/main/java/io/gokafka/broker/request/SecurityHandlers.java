@@ -21,10 +21,8 @@ import io.gokafka.broker.security.BrokerSecurity;
 import io.gokafka.broker.security.GroupAclChecks;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.security.login.Users;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.text.Hosts;
 import io.gokafka.broker.text.Printable;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.Map;
@@ -33,8 +31,6 @@ import java.util.Map;
 final class SecurityHandlers {
 
     /** A new cluster raises its feature level shortly after it starts. */
-    private static final Duration LEVEL_WITHIN = Duration.ofSeconds(3);
-
     private static final String OFF =
             "this broker is running with security=off, so all clients have full access; set up security with 'gokafka secure init'";
 
@@ -70,10 +66,8 @@ final class SecurityHandlers {
 
     private AlterAcls.Result alterAcls(AlterAcls request, RequestContext context) throws InterruptedException {
         checkOn(ErrorCode.SECURITY_DISABLED);
-        checkLevel(FeatureLevel.SECURITY, "ACLs");
         if (SecurityDecisions.addsGroups(request)) {
             groupAcls.requireClaim();
-            checkLevel(FeatureLevel.JGROUPS_RAFT, "ACLs for groups");
         }
         return barrier.change(request, () -> metadata.alterAcls(request), context);
     }
@@ -108,7 +102,6 @@ final class SecurityHandlers {
 
     private AlterUser.Result alterUser(AlterUser request, RequestContext context) throws InterruptedException {
         checkOn(request.set().isEmpty() ? ErrorCode.UNKNOWN_USER : ErrorCode.UNSUPPORTED);
-        checkLevel(FeatureLevel.SECURITY, "users");
         return barrier.change(request, () -> metadata.alterUser(request, users.initial(request.name())), context);
     }
 
@@ -123,11 +116,6 @@ final class SecurityHandlers {
     }
 
     private AlterQuotas.Result alterQuotas(AlterQuotas request, RequestContext context) throws InterruptedException {
-        checkLevel(FeatureLevel.SECURITY, "quotas");
-        // Checked here too, because a leader running an earlier version would not explain its rejection.
-        checkLevel(
-                SecurityImage.levelOf(request.entity(), request.set().keySet()),
-                "controller_mutation_rate and per-IP quotas");
         return barrier.change(request, () -> metadata.alterQuotas(request), context);
     }
 
@@ -135,10 +123,5 @@ final class SecurityHandlers {
         if (authorizer.mode() == SecurityMode.OFF) {
             throw new RequestException(otherwise, OFF);
         }
-    }
-
-    private void checkLevel(FeatureLevel needed, String what) throws InterruptedException {
-        metadata.await(image -> image.level().includes(needed), LEVEL_WITHIN);
-        metadata.image().level().require(needed, what);
     }
 }

@@ -2,9 +2,7 @@ package io.gokafka.broker.request;
 
 import io.gokafka.api.request.AlterThrottle;
 import io.gokafka.api.request.DescribeThrottles;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestContext;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.metadata.decision.ThrottleDecisions;
 import java.util.OptionalLong;
@@ -23,18 +21,8 @@ record ThrottleHandlers(ClusterMetadata metadata, MetadataBarrier barrier, long 
     private AlterThrottle.Result alter(AlterThrottle request, RequestContext context) throws InterruptedException {
         if (isLimit(request.send()) || isLimit(request.receive())) {
             consensus.checkThrottles();
-            metadata.requireUpgradedConsensus("throttles");
         }
-        try {
-            var _ = barrier.change(request, () -> metadata.alterThrottle(request), context);
-        } catch (RequestException e) {
-            // kafka-reassign-partitions --verify removes throttles even if the metadata leader runs an earlier
-            // version.
-            if (e.code() != ErrorCode.UNSUPPORTED || !ThrottleDecisions.isApplied(metadata.image(), request)) {
-                throw e;
-            }
-        }
-        return new AlterThrottle.Result();
+        return barrier.change(request, () -> metadata.alterThrottle(request), context);
     }
 
     private static boolean isLimit(OptionalLong rate) {

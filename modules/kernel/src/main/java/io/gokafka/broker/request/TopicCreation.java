@@ -11,7 +11,6 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +29,6 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
     static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     private static final Duration USABLE_WITHIN = Duration.ofSeconds(10);
-    private static final Duration LEVEL_WITHIN = Duration.ofSeconds(3);
 
     private final ClusterMetadata metadata;
     private final MetadataLeader leader;
@@ -53,7 +51,7 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
 
     @Override
     public CreateTopic.Result answer(CreateTopic request, RequestContext context) throws InterruptedException {
-        CreateTopic.Result created = create(request, context);
+        CreateTopic.Result created = leader.apply(request, () -> createHere(request), context);
         if (request.validateOnly()) {
             return created;
         }
@@ -62,25 +60,6 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
                 .topic(request.name())
                 .map(topic -> new CreateTopic.Result(directory.describe(topic)))
                 .orElse(created);
-    }
-
-    /** A new cluster rejects some settings until it has raised its feature level, which takes a moment. */
-    private CreateTopic.Result create(CreateTopic request, RequestContext context) throws InterruptedException {
-        boolean keptHints = keepsHints(metadata.image());
-        try {
-            return leader.apply(request, () -> createHere(request), context);
-        } catch (RequestException e) {
-            if (keptHints
-                    || e.code() != ErrorCode.INVALID_CONFIG
-                    || !metadata.await(TopicCreation::keepsHints, LEVEL_WITHIN)) {
-                throw e;
-            }
-            return leader.apply(request, () -> createHere(request), context);
-        }
-    }
-
-    private static boolean keepsHints(ClusterImage image) {
-        return image.level().includes(FeatureLevel.TOPIC_HINTS);
     }
 
     /** Creates a topic if it does not exist, taking no longer than roughly {@code atMost}. */

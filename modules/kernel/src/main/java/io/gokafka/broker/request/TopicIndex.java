@@ -9,7 +9,6 @@ import io.gokafka.broker.metadata.ClusterImage.Topic;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * This broker's view of the topics, for transports. Transports start listening before the core is running, and see no topics until then.
@@ -17,17 +16,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: thread-safe.
  */
 public final class TopicIndex implements TopicDirectory {
-    private volatile @Nullable ClusterDirectory cluster;
-    private volatile Supplier<ClusterImage> images = () -> ClusterImage.EMPTY;
+    /** What the core provides in addition to the metadata. */
+    public record Source(ClusterDirectory cluster, Supplier<FetchWatch> watches) {}
 
-    private volatile Optional<Supplier<FetchWatch>> watches = Optional.empty();
+    private final Supplier<ClusterImage> images;
+    private final Supplier<Optional<Source>> source;
 
-    /** Creates an empty index. */
-    public TopicIndex() {}
-
-    /** Sets the source of the metadata image, which is queried on every lookup from now on. */
-    public void follow(Supplier<ClusterImage> newImages) {
-        images = newImages;
+    /**
+     * Creates an index that queries both suppliers on every lookup.
+     *
+     * @param source empty until the core is running
+     */
+    public TopicIndex(Supplier<ClusterImage> images, Supplier<Optional<Source>> source) {
+        this.images = images;
+        this.source = source;
     }
 
     @Override
@@ -50,23 +52,15 @@ public final class TopicIndex implements TopicDirectory {
         return new Topic(topic.name(), topic.id(), topic.partitionCount());
     }
 
-    void watchBy(Supplier<FetchWatch> source) {
-        watches = Optional.of(source);
-    }
-
     @Override
     public Optional<FetchWatch> watch() {
-        return watches.map(Supplier::get);
-    }
-
-    /** Sets the source of leader and replica information. */
-    public void adviseBy(ClusterDirectory directory) {
-        cluster = directory;
+        return source.get().map(core -> core.watches().get());
     }
 
     @Override
     public Optional<Owner> owner() {
-        return Optional.ofNullable(cluster)
+        return source.get()
+                .map(Source::cluster)
                 .flatMap(known -> images.get()
                         .broker(known.self())
                         .map(self -> new Owner(known.publicClusterId(), self.number())));
@@ -74,7 +68,8 @@ public final class TopicIndex implements TopicDirectory {
 
     @Override
     public ReadAdvice advise(String topic, int partition, String rack) {
-        ClusterDirectory known = cluster;
-        return known == null ? new ReadAdvice.Leader() : known.advise(topic, partition, rack);
+        return source.get()
+                .map(core -> core.cluster().advise(topic, partition, rack))
+                .orElseGet(ReadAdvice.Leader::new);
     }
 }

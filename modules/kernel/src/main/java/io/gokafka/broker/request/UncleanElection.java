@@ -69,7 +69,6 @@ final class UncleanElection {
             ClusterImage.Topic topic, Wish request, Optional<List<BrokerId>> chosen, RequestContext context)
             throws InterruptedException {
         consensus.checkLeadsAlone();
-        metadata.requireUpgradedConsensus("unclean elections");
         if (chosen.isEmpty()) {
             return leader.apply(request.toRequest(topic.name(), chosen), () -> askInTurn(topic, request), context);
         }
@@ -85,13 +84,13 @@ final class UncleanElection {
     }
 
     /**
-     * While the cluster contains old versions, no broker has a proof of the secret, so a client could impersonate one. In that case, no
+     * Until the cluster has a secret, no broker has a proof, so a client could impersonate one. In that case, no
      * broker that may have the log can be left out, and a broker that is cut off from a majority of the metadata voters cannot become
      * leader.
      */
     private void checkUnproven(List<BrokerId> replicas, List<BrokerId> needed) {
         leftOut(replicas, needed).ifPresent(replica -> {
-            throw notAvailable("broker '" + replica + "' must also be consulted until all brokers are upgraded");
+            throw notAvailable("broker '" + replica + "' must also be consulted until the cluster has a secret");
         });
         List<BrokerId> voters = metadata.voters();
         if (voters.stream().filter(directory::isReachable).count() <= voters.size() / 2) {

@@ -71,14 +71,17 @@ public final class BrokerSecurity implements AutoCloseable {
     private final FeatureRules featureRules = new FeatureRules();
     private final OpenPorts openPorts = new OpenPorts();
     private final List<Worker> workers = new ArrayList<>();
-    private volatile Supplier<ClusterImage> image = () -> ClusterImage.EMPTY;
+    private final Supplier<ClusterImage> image;
 
     /**
      * Reads the files, and throws {@link ConfigException} if a file or a setting is unusable.
      *
-     * @param isOpen whether the broker is serving requests
+     * @param image the source of users, ACLs and quotas
+     * @param isOpen whether the broker has current metadata
      */
-    public BrokerSecurity(Settings settings, BooleanSupplier isOpen, InstantSource clock) {
+    public BrokerSecurity(
+            Settings settings, Supplier<ClusterImage> image, BooleanSupplier isOpen, InstantSource clock) {
+        this.image = image;
         BrokerConfig config = BrokerConfig.from(settings);
         SecurityMode mode = mode(settings);
         boolean isOn = mode != SecurityMode.OFF;
@@ -87,7 +90,7 @@ public final class BrokerSecurity implements AutoCloseable {
         boolean hasTls = mode.connectsByTls() || (isOn && namesCertificate(settings));
         certificates = hasTls ? Optional.of(new Certificates(settings, clock)) : Optional.empty();
         users = new Users(
-                settings.get(SecurityKeys.INITIAL_USERS).map(Users::read).orElse(Map.of()), () -> image.get());
+                settings.get(SecurityKeys.INITIAL_USERS).map(Users::read).orElse(Map.of()), image);
         Optional<AuditFile> auditFile = settings.get(SecurityKeys.AUDIT_LOG)
                 .map(file ->
                         new AuditFile(config.dataDirectory().resolve(file), settings.get(SecurityKeys.AUDIT_FORMAT)));
@@ -140,11 +143,6 @@ public final class BrokerSecurity implements AutoCloseable {
     private static boolean namesCertificate(Settings settings) {
         return settings.get(SecurityKeys.CERTIFICATE).isPresent()
                 || settings.get(SecurityKeys.CLIENTS_CERTIFICATE).isPresent();
-    }
-
-    /** Sets the source of users, ACLs and quotas. */
-    public void follow(Supplier<ClusterImage> metadata) {
-        image = metadata;
     }
 
     /** The security configuration for the listeners. */

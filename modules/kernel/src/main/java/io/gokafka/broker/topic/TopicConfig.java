@@ -248,27 +248,10 @@ public record TopicConfig(
                 : log;
     }
 
-    /** Like {@link #check(Map, boolean)}, for a cluster that may have brokers that predate feature levels. */
+    /** Rejects unknown settings and invalid values with an {@code INVALID_CONFIG} error that says what is allowed. */
     public static void check(Map<String, String> configs) {
-        check(configs, false);
-    }
-
-    /**
-     * Rejects unknown settings and invalid values with an {@code INVALID_CONFIG} error that says what is allowed.
-     *
-     * @param noEarlierBrokers whether the cluster's feature level guarantees that all brokers know all of these settings. If not, settings
-     *     that older versions do not support are rejected too, because such a broker would not open the topic's partitions
-     */
-    public static void check(Map<String, String> configs, boolean noEarlierBrokers) {
         configs.keySet().forEach(TopicSetting::named);
         var _ = of(configs, defaults(LogConfig.DEFAULT, 1, Retention.DEFAULT));
-        configs.forEach((name, value) -> {
-            if (!noEarlierBrokers && !TopicSetting.isKnownToEarlierBrokers(name, value)) {
-                throw invalid("topic setting '" + name + "' cannot be set to '" + value
-                        + "' while the cluster may contain brokers running an older version: omit it, or"
-                        + " upgrade all brokers");
-            }
-        });
     }
 
     static RequestException invalid(String message) {

@@ -65,20 +65,6 @@ public record TopicSetting(
     }
 
     /**
-     * Whether a broker that predates feature levels supports a setting with this value. Such a broker does not open the partitions of a
-     * topic with an unsupported setting, so one may only be stored once no such broker remains or can come back.
-     */
-    static boolean isKnownToEarlierBrokers(String name, String value) {
-        return switch (name) {
-            case DELIVERY_DELAY -> false;
-            case "preallocate" -> value.strip().equals("false");
-            case "segment.bytes" -> TopicSettings.isAtMost(TopicSettings.LARGEST_SEGMENT, value);
-            case "max.message.bytes" -> TopicSettings.isAtMost(TopicSettings.LARGEST_BATCH, value);
-            default -> TopicSettings.EFFECTIVE.stream().anyMatch(setting -> setting.name.equals(name));
-        };
-    }
-
-    /**
      * Looks up a setting by name.
      *
      * @throws RequestException {@code INVALID_CONFIG} if there is none; the message lists the supported settings
@@ -136,8 +122,7 @@ public record TopicSetting(
     }
 
     /**
-     * Normalizes a value for storage. For some settings, older versions accept neither {@code TRUE} nor a unit, and would not open the
-     * topic.
+     * Normalizes a value for storage. Booleans become lowercase, and settings that have no effect lose their unit.
      */
     public static String stored(String name, String value) {
         TopicSetting setting = TopicSettings.BY_NAME.get(name);

@@ -162,7 +162,7 @@ final class TopicSettings {
                     "unclean.leader.election.enable",
                     "Whether a replica that is missing acknowledged records can become leader as a last resort. This happens only on operator request."));
 
-    /** Older versions store these settings but ignore them. Mirrors do not sync them. */
+    /** Mirrors do not sync these settings. */
     private static final List<TopicSetting> OF_COMPRESSION = List.of(
             level(Compression.GZIP, -1, 9),
             level(Compression.LZ4, 1, 17),
@@ -177,7 +177,7 @@ final class TopicSettings {
                             c -> c.compression().maxRecordBytes(),
                             (c, bytes) -> c.with(c.compression().withMaxRecordBytes((int) bytes))));
 
-    /** Older versions store these settings but ignore them. Mirrors do not sync them, because each cluster has its own object store. */
+    /** Mirrors do not sync these settings, because each cluster has its own object store. */
     private static final List<TopicSetting> OF_TIERING = List.of(
             size(
                             "local.retention.bytes",

@@ -40,6 +40,7 @@ import io.gokafka.broker.hosting.LeaderTransfers;
 import io.gokafka.broker.hosting.PartitionFactory;
 import io.gokafka.broker.hosting.PartitionHost;
 import io.gokafka.broker.hosting.Repairs;
+import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.control.BrokerRemoval;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
@@ -117,7 +118,7 @@ public final class BrokerWorld implements AutoCloseable {
     public final ClusterMetadata metadata;
 
     /** What transports see. */
-    public final RequestRouter router = new RequestRouter();
+    public final RequestRouter router = new RequestRouter(() -> false);
 
     /** What a test needs to install a feature of its own. */
     public final KernelServices kernel;
@@ -132,7 +133,7 @@ public final class BrokerWorld implements AutoCloseable {
     public final List<Worker> jobs;
 
     /** How much time has passed for groups that has not passed for others. */
-    private final TopicIndex topicIndex = new TopicIndex();
+    private final TopicIndex.Source topics;
 
     private final AtomicLong groupsAhead = new AtomicLong();
 
@@ -215,14 +216,13 @@ public final class BrokerWorld implements AutoCloseable {
                 peers,
                 new LeaderTransfers(SELF, metadata, consensus, directory.disks(), hosted.pace(), true),
                 new DiskSpace("test", DiskSpace.Probe.of(WORKING_DIRECTORY), 0),
-                new BrokerSecurity(SETTINGS, router::isOpen, InstantSource.system()),
+                new BrokerSecurity(SETTINGS, () -> ClusterImage.EMPTY, router::isOpen, InstantSource.system()),
                 router,
                 BrokerClock.of(InstantSource.system()));
         reports = kernel.reports();
         internalTopics = kernel.internalTopics();
-        RequestHandlers.add(
+        topics = RequestHandlers.add(
                 kernel,
-                topicIndex,
                 new BrokerRemoval(
                         SELF,
                         metadata,
@@ -424,7 +424,7 @@ public final class BrokerWorld implements AutoCloseable {
 
     /** A watch of this broker's partitions. */
     public FetchWatch watch() {
-        return topicIndex.watch().orElseThrow();
+        return topics.watches().get();
     }
 
     /** Records the deletion of a topic that this broker has never heard of, and returns the id of its log. */

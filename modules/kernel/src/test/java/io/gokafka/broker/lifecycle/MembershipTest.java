@@ -24,6 +24,7 @@ import io.gokafka.broker.fake.MemoryDisk;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.Peers;
+import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.tck.consensus.Await;
 import java.io.IOException;
@@ -75,7 +76,7 @@ final class MembershipTest {
                     Optional.empty(),
                     Map::of,
                     Map.of(),
-                    new FoundingLevel(leader, "grpc", FoundingLevel.Offer.of(SELF, false)))) {
+                    _ -> FeatureLevel.NEWEST)) {
                 Await.until("a pass was made", () -> leader.asked.get() > 1);
                 assertEquals(noted, stored());
                 leader.answers = true;

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 final class RunningBrokerTest {
     private final Closer parts = new Closer();
     private final RunningBroker broker = new RunningBroker(
-            new BrokerInfo(new BrokerId("b"), 1, Map.of(), true), Path.of("data"), parts, new RequestRouter());
+            new BrokerInfo(new BrokerId("b"), 1, Map.of(), true),
+            Path.of("data"),
+            parts,
+            new RequestRouter(() -> false));
 
     /** As the command does that runs it: SIGTERM may come while it starts. */
     @Test

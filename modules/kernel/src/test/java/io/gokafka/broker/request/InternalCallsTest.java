@@ -21,7 +21,7 @@ final class InternalCallsTest {
     private static final PeerRequest<Integer, Integer> NEXT = new PeerRequest<>("test.next", NUMBER, NUMBER);
 
     private final BrokerWorld world = new BrokerWorld();
-    private final RequestRouter router = new RequestRouter();
+    private final RequestRouter router = new RequestRouter(() -> false);
 
     InternalCallsTest() {
         router.addBlocking(TWICE, (number, _) -> 2 * number);

@@ -222,7 +222,7 @@ final class RequestRouterTest {
 
     @Test
     void aRouterRefusesRequestsBeforeItIsOpenAndForGoodOnceItIsClosed() {
-        RequestRouter router = new RequestRouter();
+        RequestRouter router = new RequestRouter(() -> false);
         DescribeBroker request = new DescribeBroker();
         Throwable early = Await.failure(router.submit(request, RequestContext.LOCAL));
         assertEquals(ErrorCode.UNAVAILABLE, ((RequestException) early).code());

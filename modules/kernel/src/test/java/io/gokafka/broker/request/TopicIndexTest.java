@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 final class TopicIndexTest {
     private static final UUID ID = new UUID(1, 2);
 
-    private final TopicIndex index = new TopicIndex();
+    private ClusterImage image = ClusterImage.EMPTY;
+    private final TopicIndex index = new TopicIndex(() -> image, Optional::empty);
 
     private static ClusterImage imageWith(String name, UUID id) {
         List<List<BrokerId>> replicas = List.of(List.of(new BrokerId("a")), List.of(new BrokerId("a")));
@@ -31,7 +32,7 @@ final class TopicIndexTest {
 
     @Test
     void aTopicIsFoundByItsNameAndByItsId() {
-        index.follow(() -> imageWith("t", ID));
+        image = imageWith("t", ID);
         Optional<TopicDirectory.Topic> topic = Optional.of(new TopicDirectory.Topic("t", ID, 2));
         assertEquals(topic, index.find("t"));
         assertEquals(topic, index.find(ID));

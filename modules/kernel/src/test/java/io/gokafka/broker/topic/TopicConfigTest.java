@@ -112,7 +112,7 @@ final class TopicConfigTest {
     void whatOnlyTunesApacheKafkaIsKeptAtItsDefaultsAndOtherwiseAndHasNoEffect() {
         for (TopicSetting setting : TopicHints.ALL) {
             String usual = setting.text().apply(DEFAULTS);
-            TopicConfig.check(Map.of(setting.name(), usual), true);
+            TopicConfig.check(Map.of(setting.name(), usual));
             assertEquals(DEFAULTS, of(setting.name(), usual), setting.name());
             assertEquals(usual, setting.told(usual, DEFAULTS), setting.name());
         }
@@ -120,7 +120,7 @@ final class TopicConfigTest {
                 "flush.ms", "1000",
                 "preallocate", "true",
                 "leader.replication.throttled.replicas", "0:1,1:2");
-        TopicConfig.check(set, true);
+        TopicConfig.check(set);
         assertEquals(DEFAULTS, TopicConfig.of(set, DEFAULTS));
     }
 
@@ -135,7 +135,7 @@ final class TopicConfigTest {
                 .entrySet()) {
             String message = refusal(set.getKey(), set.getValue());
             assertTrue(message.contains(set.getKey()) && message.contains("older version"), message);
-            TopicConfig.check(Map.of(set.getKey(), set.getValue()), true);
+            TopicConfig.check(Map.of(set.getKey(), set.getValue()));
         }
         TopicConfig.check(Map.of("preallocate", "false", "segment.bytes", "1GiB", "max.message.bytes", "33554432"));
     }
@@ -146,8 +146,8 @@ final class TopicConfigTest {
                         "unclean.leader.election.enable", "true",
                         "message.timestamp.difference.max.ms", "1000")
                 .entrySet()) {
-            RequestException refused = assertThrows(
-                    RequestException.class, () -> TopicConfig.check(Map.of(set.getKey(), set.getValue()), true));
+            RequestException refused =
+                    assertThrows(RequestException.class, () -> TopicConfig.check(Map.of(set.getKey(), set.getValue())));
             assertTrue(String.valueOf(refused.getMessage()).contains(set.getKey()));
         }
     }

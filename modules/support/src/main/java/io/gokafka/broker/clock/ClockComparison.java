@@ -14,11 +14,9 @@ import java.util.stream.LongStream;
  * @param others the clocks of the other members that have answered
  * @param confirmed the times that those members have kept from earlier majorities
  * @param silent how many members have not answered
- * @param unable how many members run a version that tells no time
  * @param hasWaited whether this broker has waited long enough for the silent members
  */
-public record ClockComparison(
-        long own, List<Long> others, List<Long> confirmed, int silent, int unable, boolean hasWaited) {
+public record ClockComparison(long own, List<Long> others, List<Long> confirmed, int silent, boolean hasWaited) {
     /** Clocks that differ by no more milliseconds agree. */
     static final long TOLERANCE = 5000;
 
@@ -80,11 +78,11 @@ public record ClockComparison(
         if (before.basis() == Basis.UNCONFIRMED && !hasWaited) {
             return before;
         }
-        boolean goesOn = hasWaited || before.basis() == Basis.ALONE || 1 + unable > silent;
+        boolean goesOn = hasWaited || before.basis() == Basis.ALONE;
         return TimeEstimate.exactly(goesOn ? Basis.ALONE : Basis.NONE, own);
     }
 
     boolean isOfSingleBroker() {
-        return others.isEmpty() && silent == 0 && unable == 0;
+        return others.isEmpty() && silent == 0;
     }
 }

@@ -1,7 +1,6 @@
 package io.gokafka.broker.clock;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -39,7 +37,7 @@ public final class ClockWatch {
         /**
          * Asks a member, and waits a few seconds at most.
          *
-         * @throws RequestException {@code UNSUPPORTED} from an earlier version; any other code when there is no answer
+         * @throws RequestException if there is no response
          */
         ReportedTime ask(BrokerId member) throws InterruptedException;
     }
@@ -93,15 +91,14 @@ public final class ClockWatch {
     private void compare(Set<BrokerId> others) throws InterruptedException {
         long own = clock.machineOffset();
         List<Reading> readings = new CopyOnWriteArrayList<>();
-        AtomicInteger unable = new AtomicInteger();
         List<Thread> asking = others.stream()
-                .map(member -> Thread.startVirtualThread(() -> ask(member, readings, unable)))
+                .map(member -> Thread.startVirtualThread(() -> ask(member, readings)))
                 .toList();
         for (Thread thread : asking) {
             thread.join();
         }
         long now = clock.steadyMillis();
-        int silent = others.size() - readings.size() - unable.get();
+        int silent = others.size() - readings.size();
         if (!readings.isEmpty()) {
             waitsSince = now;
         }
@@ -115,14 +112,13 @@ public final class ClockWatch {
                         .map(each -> each.offsetOf(each.answer().confirmedTime(), own))
                         .toList(),
                 silent,
-                unable.get(),
                 now - waitsSince >= MAX_WAIT_MILLIS));
         compared = others;
         report(problem(now - waitsSince));
-        due = warning.isPresent() || silent > readings.size() + unable.get() ? now : now + INTERVAL_MILLIS;
+        due = warning.isPresent() || silent > readings.size() ? now : now + INTERVAL_MILLIS;
     }
 
-    private void ask(BrokerId member, List<Reading> readings, AtomicInteger unable) {
+    private void ask(BrokerId member, List<Reading> readings) {
         try {
             long asked = clock.steadyMillis();
             ReportedTime answer = members.ask(member);
@@ -130,10 +126,8 @@ public final class ClockWatch {
                     .equals(member)) { // another broker may have the address by now, and must not count twice
                 readings.add(new Reading(answer, asked, clock.steadyMillis()));
             }
-        } catch (RequestException e) {
-            if (e.code() == ErrorCode.UNSUPPORTED) {
-                unable.incrementAndGet();
-            }
+        } catch (RequestException _) {
+            // The member counts as silent.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

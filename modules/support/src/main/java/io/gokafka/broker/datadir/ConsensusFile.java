@@ -28,11 +28,11 @@ public final class ConsensusFile {
     }
 
     /**
-     * Notes the consensus of a starting broker; durable when it returns. A directory without a cluster takes any consensus.
+     * Checks that a broker may use this consensus plugin. A directory without a cluster allows any.
      *
-     * @throws ConfigException when another consensus has written the directory
+     * @throws ConfigException if another plugin has written the directory
      */
-    public static void claim(DataDirectory directory, String consensus) {
+    public static void check(DataDirectory directory, String consensus) {
         Optional<String> stored = read(directory.path());
         if (directory.identity().isPresent() && !ConsensusNames.match(consensus, stored)) {
             String written = ConsensusNames.describe(stored);
@@ -41,10 +41,11 @@ public final class ConsensusFile {
                             + ", not " + ConsensusNames.explain(Optional.of(consensus)) + ": set " + written
                             + ", leave consensus unset, or use another --data-dir. A cluster cannot switch consensus plugins");
         }
-        // An old member's directory stays as it is, so it opens on a full disk, too.
-        Optional<String> named =
-                directory.identity().isPresent() ? stored.or(() -> Optional.of(ConsensusNames.BUILTIN)) : stored;
-        if (!named.equals(Optional.of(consensus))) {
+    }
+
+    /** Records the plugin, unless the file names it already. Durable on return. */
+    public static void write(DataDirectory directory, String consensus) {
+        if (!read(directory.path()).equals(Optional.of(consensus))) {
             IdentityFile.replace(directory.path().resolve(NAME), consensus + "\n");
         }
     }

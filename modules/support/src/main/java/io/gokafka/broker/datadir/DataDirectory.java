@@ -37,13 +37,16 @@ public final class DataDirectory implements AutoCloseable {
     private final @Nullable FileLock lock;
     private final UUID directoryId;
     private @Nullable Identity identity;
+    private boolean isClosedToOlderVersions;
 
     private DataDirectory(
             Path path,
             @Nullable FileChannel lockChannel,
             @Nullable FileLock lock,
             UUID directoryId,
-            @Nullable Identity identity) {
+            @Nullable Identity identity)
+            throws IOException {
+        this.isClosedToOlderVersions = identity != null && IdentityFile.isClosed(path.resolve(IDENTITY_FILE));
         this.path = path;
         this.lockChannel = lockChannel;
         this.lock = lock;
@@ -211,8 +214,24 @@ public final class DataDirectory implements AutoCloseable {
     /** Makes the directory a broker's, or notes what has changed; durable when it returns. */
     public void store(Identity newIdentity) {
         if (!newIdentity.equals(identity)) {
-            IdentityFile.write(path.resolve(IDENTITY_FILE), newIdentity);
+            IdentityFile.write(path.resolve(IDENTITY_FILE), newIdentity, isClosedToOlderVersions);
             identity = newIdentity;
+        }
+    }
+
+    /** Whether {@link #closeToOlderVersions} was ever called on this directory. */
+    public boolean isClosedToOlderVersions() {
+        return isClosedToOlderVersions;
+    }
+
+    /**
+     * Makes every earlier release refuse this member's directory before it opens any data. Call it only once a rollback is impossible anyway.
+     * Durable on return.
+     */
+    public void closeToOlderVersions() {
+        if (!isClosedToOlderVersions) {
+            IdentityFile.write(path.resolve(IDENTITY_FILE), Objects.requireNonNull(identity), true);
+            isClosedToOlderVersions = true;
         }
     }
 

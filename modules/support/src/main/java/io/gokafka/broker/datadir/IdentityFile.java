@@ -26,7 +26,11 @@ import java.util.stream.Collectors;
 
 /** Reads and writes {@code broker.properties}; replaced atomically, so that it is always whole. */
 public final class IdentityFile {
-    private static final String VERSION = "1";
+    /** Every release accepts this version, and rejects any other before it changes anything. */
+    private static final String OPEN_VERSION = "1";
+
+    /** The version of a directory that no earlier release may open. */
+    private static final String CLOSED_VERSION = "2";
 
     private IdentityFile() {}
 
@@ -43,10 +47,21 @@ public final class IdentityFile {
         }
     }
 
-    private static Identity parse(Path file) throws IOException {
+    /** Whether a file that {@link #read} accepts is closed to older versions. */
+    static boolean isClosed(Path file) throws IOException {
+        return CLOSED_VERSION.equals(load(file).getProperty("version"));
+    }
+
+    private static Properties load(Path file) throws IOException {
         Properties properties = new Properties();
         properties.load(new StringReader(Files.readString(file)));
-        if (!VERSION.equals(properties.getProperty("version"))) {
+        return properties;
+    }
+
+    private static Identity parse(Path file) throws IOException {
+        Properties properties = load(file);
+        String version = properties.getProperty("version");
+        if (!OPEN_VERSION.equals(version) && !CLOSED_VERSION.equals(version)) {
             throw new ConfigException(
                     file + " was written by a different version of gokafka, so this version cannot use the directory");
         }
@@ -100,15 +115,19 @@ public final class IdentityFile {
         return Arrays.stream(text.split(",")).filter(s -> !s.isBlank()).toList();
     }
 
-    /** Durable when it returns. */
+    /** Writes a file that all releases accept. Durable on return. */
     public static void write(Path file, Identity identity) {
+        write(file, identity, false);
+    }
+
+    static void write(Path file, Identity identity, boolean isClosed) {
         String peers = new TreeMap<>(identity.peers())
                 .entrySet().stream().map(e -> e.getKey() + "@" + e.getValue()).collect(Collectors.joining(","));
         String voters = identity.metadataVoters().stream().map(BrokerId::value).collect(Collectors.joining(","));
         String text = String.join(
                 "\n",
                 "# Written by gokafka: says to whom this directory belongs. Do not edit.",
-                "version=" + VERSION,
+                "version=" + (isClosed ? CLOSED_VERSION : OPEN_VERSION),
                 "cluster-id=" + identity.clusterId(),
                 "id=" + identity.broker(),
                 "directory-id=" + identity.directory(),

@@ -29,13 +29,14 @@ class ConsensusFileTest {
     }
 
     @Test
-    void directoryWithoutTheFileHasTheBuiltInEngineAndStaysUnchanged() throws IOException {
+    void directoryWithoutTheFileHasTheBuiltInEngine() throws IOException {
         startEarlierVersion();
 
         assertRefused(
                 "jgroups-raft", "with consensus=jgroups (builtin), not consensus=jgroups-raft: set consensus=jgroups,");
-        start("jgroups");
         assertEquals(Optional.empty(), ConsensusFile.read(path));
+        start("jgroups");
+        assertEquals(Optional.of("jgroups"), ConsensusFile.read(path));
     }
 
     @Test
@@ -59,7 +60,7 @@ class ConsensusFileTest {
     @Test
     void directoryWithoutAClusterTakesAnyConsensus() {
         try (DataDirectory directory = DataDirectory.open(path, SELF)) {
-            ConsensusFile.claim(directory, "jgroups-raft");
+            ConsensusFile.write(directory, "jgroups-raft");
         }
 
         start("jgroups");
@@ -74,7 +75,8 @@ class ConsensusFileTest {
 
     private void start(String consensus) {
         try (DataDirectory directory = DataDirectory.open(path, SELF)) {
-            ConsensusFile.claim(directory, consensus);
+            ConsensusFile.check(directory, consensus);
+            ConsensusFile.write(directory, consensus);
             directory.store(new Identity("cluster", SELF, directory.directoryId(), "file", List.of(SELF), Map.of()));
         }
     }

@@ -86,7 +86,7 @@ class SettingsFuzzTest {
     void topicSettings() throws Exception {
         TopicConfig defaults = TopicConfig.defaults(LogConfig.DEFAULT, 1 << 20, TopicConfig.Retention.DEFAULT);
         Fuzz.ofText("topic-setting", line -> {
-                    TopicConfig.check(setting(line), true);
+                    TopicConfig.check(setting(line));
                     return assertDoesNotThrow(() -> TopicConfig.of(setting(line), defaults));
                 })
                 .refusesWith(RequestException.class)

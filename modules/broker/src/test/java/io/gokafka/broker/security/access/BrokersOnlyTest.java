@@ -85,7 +85,7 @@ final class BrokersOnlyTest {
     @Test
     void aSecuredBrokerThatStartsAnswersTheEarlyRequestsOfBrokers() {
         PeerRequest.Codec<String> nothing = PeerRequest.Codec.empty("");
-        RequestRouter starting = new RequestRouter();
+        RequestRouter starting = new RequestRouter(() -> false);
         starting.addEarly(new PeerRequest<>("test.early", nothing, nothing), (_, _) -> "");
         InternalCall call = new InternalCall("test.early", new byte[0]);
 

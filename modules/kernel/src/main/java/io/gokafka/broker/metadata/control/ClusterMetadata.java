@@ -268,7 +268,7 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
 
     @Override
     public boolean allowsTiering() {
-        return topics.hasObjectStore() && image().level().includes(FeatureLevel.TIERING);
+        return topics.hasObjectStore();
     }
 
     /**

@@ -15,7 +15,6 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,6 @@ public final class BrokerConfigDecisions {
         if (isApplied(image, request)) {
             return Decision.unchanged(new AlterBrokerConfig.Result());
         }
-        requireLevel(image);
         Map<String, String> values = changed(image.brokerConfigs(), request);
         values.keySet().stream()
                 .filter(DynamicSettings.OF_CLUSTER_ONLY::contains)
@@ -47,7 +45,6 @@ public final class BrokerConfigDecisions {
                                 ErrorCode.INVALID_REQUEST,
                                 "'" + name + "' is a cluster-wide setting: do not specify a broker");
                     }
-                    image.level().require(FeatureLevel.GUARDS, "clusters with the setting " + name);
                 });
         check(image, image.brokerConfigs().with(request.broker(), values));
         return ClusterDecisions.decision(
@@ -57,13 +54,8 @@ public final class BrokerConfigDecisions {
                 new AlterBrokerConfig.Result());
     }
 
-    /** Throws {@code UNSUPPORTED} until the feature level guarantees that every broker supports dynamic settings. */
-    public static void requireLevel(ClusterImage image) {
-        image.level().require(FeatureLevel.BROKER_CONFIGS, "dynamic broker settings");
-    }
-
     /** Whether the request would change nothing in this image. */
-    public static boolean isApplied(ClusterImage image, AlterBrokerConfig request) {
+    private static boolean isApplied(ClusterImage image, AlterBrokerConfig request) {
         return changed(image.brokerConfigs(), request)
                 .equals(image.brokerConfigs().setFor(request.broker()));
     }

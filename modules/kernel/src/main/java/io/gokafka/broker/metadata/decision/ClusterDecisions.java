@@ -46,7 +46,7 @@ public final class ClusterDecisions {
     /**
      * Registers all founding brokers in one batch, unless the cluster already has members.
      *
-     * @param level the feature level that all founders support; at least {@link FeatureLevel#FOUNDING}, because the level could not be
+     * @param level the feature level that all founders support; at least {@link FeatureLevel#BASE}, because the level could not be
      *     raised while a founder's disk is lost
      */
     public static Decision<Boolean> found(

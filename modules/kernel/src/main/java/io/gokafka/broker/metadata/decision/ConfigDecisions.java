@@ -16,7 +16,6 @@ import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.TopicGuards;
 import io.gokafka.broker.metadata.TopicPlan;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ public final class ConfigDecisions {
 
     private ConfigDecisions() {}
 
-    /** Changes a topic's settings. See {@link DelayRules#configure} for {@code usual} and {@code now}. */
+    /** Changes a topic's settings. {@code usual} is this broker's default retention, and {@code now} is in epoch milliseconds. */
     public static Decision<AlterTopicConfig.Result> alter(
             ClusterState state, AlterTopicConfig request, TopicConfig.Retention usual, long now, boolean hasStore) {
         ClusterImage.Topic topic = TopicDecisions.changeable(state.view(), request.topic());
@@ -70,7 +69,7 @@ public final class ConfigDecisions {
                 .filter(name -> TopicSetting.isFollowedByCopies(name)
                         && !Objects.equals(configs.get(name), topic.configs().get(name)))
                 .forEach(name -> TopicGuards.checkChange(state.view(), topic, "the setting " + name));
-        List<ClusterRecord> records = DelayRules.configure(topic, configs, state.level(), usual, now);
+        List<ClusterRecord> records = DelayRules.configure(topic, configs, now);
         TopicPlan.check(state.view(), List.of(TopicPlan.Topic.of(topic).with(configs)), usual);
         boolean unchanged = request.validateOnly() || configs.equals(topic.configs());
         return decision(unchanged ? List.of() : records, new AlterTopicConfig.Result());
@@ -97,28 +96,16 @@ public final class ConfigDecisions {
                 defaults.under(before, Optional.empty()), defaults.under(after, Optional.empty()), usual);
     }
 
-    /** Rejects topic settings that are invalid, or that some broker in the cluster may not support yet. */
+    /** Rejects topic settings that are invalid. */
     static void check(String topic, Map<String, String> configs, ClusterImage image) {
-        check(configs, image.level());
+        TopicConfig.check(configs);
+        TieringRules.check(configs);
         checkWithDefaults(configs, image.brokerConfigs());
         TopicGuards.checkSettings(image, topic, configs);
         if (Boolean.parseBoolean(
                 configs.getOrDefault(DeadLetter.TOPIC_SWITCH, "").strip())) {
             checkDeadLettersFit(
                     DynamicSettings.USUAL_TOPIC.with(image.brokerConfigs().under(configs, Optional.empty())));
-        }
-    }
-
-    /** The checks that depend only on the feature level, not on broker defaults or features. */
-    static void check(Map<String, String> configs, FeatureLevel level) {
-        TopicConfig.check(configs, level.includes(FeatureLevel.TOPIC_HINTS));
-        DelayRules.check(configs, level);
-        TieringRules.check(configs, level);
-        if (configs.containsKey(TopicSetting.DELETION_PROTECTION)) {
-            level.require(FeatureLevel.GUARDS, "topics with " + TopicSetting.DELETION_PROTECTION);
-        }
-        if (configs.getOrDefault("cleanup.policy", "delete").isBlank()) {
-            level.require(FeatureLevel.BROKER_CONFIGS, "topics with an empty cleanup.policy");
         }
     }
 

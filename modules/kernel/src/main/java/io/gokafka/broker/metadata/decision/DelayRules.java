@@ -5,7 +5,6 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.LoweredDelay;
-import io.gokafka.broker.topic.TopicConfig;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.List;
 import java.util.Map;
@@ -25,27 +24,16 @@ public final class DelayRules {
     }
 
     /**
-     * The records that change a topic's settings. Below feature level 12, lowering the delay is rejected if retention could immediately
-     * delete the records that it releases.
+     * The records that change a topic's settings.
      *
-     * @param usual the default retention from this broker's configuration
      * @param now the current time in epoch milliseconds
      */
-    public static List<ClusterRecord> configure(
-            ClusterImage.Topic topic,
-            Map<String, String> configs,
-            FeatureLevel level,
-            TopicConfig.Retention usual,
-            long now) {
+    public static List<ClusterRecord> configure(ClusterImage.Topic topic, Map<String, String> configs, long now) {
         ClusterRecord configured = new ClusterRecord.TopicConfigured(topic.id(), configs);
         long before = delayOf(topic.configs());
-        if (delayOf(configs) >= before
-                || (!level.includes(FeatureLevel.BROKER_CONFIGS) && outlasts(retentionOf(configs, usual), before))) {
+        if (delayOf(configs) >= before) {
             return List.of(configured);
         }
-        level.require(
-                FeatureLevel.BROKER_CONFIGS,
-                "delay reductions on topics with retention.bytes, or with retention.ms below twice the delay,");
         return List.of(new ClusterRecord.DelayLowered(topic.id(), new LoweredDelay(before, now)), configured);
     }
 
@@ -55,17 +43,5 @@ public final class DelayRules {
                 .with(Map.of(TopicSetting.DELIVERY_DELAY, delay))
                 .timestamps()
                 .deliveryDelayMillis();
-    }
-
-    private static TopicConfig.Retention retentionOf(Map<String, String> configs, TopicConfig.Retention usual) {
-        TopicConfig.Retention own = DynamicSettings.USUAL_TOPIC.with(configs).retention();
-        return new TopicConfig.Retention(
-                (configs.containsKey("retention.ms") ? own : usual).maxAgeMillis(),
-                (configs.containsKey("retention.bytes") ? own : usual).maxBytes());
-    }
-
-    private static boolean outlasts(TopicConfig.Retention retention, long delay) {
-        return retention.maxBytes() == TopicConfig.Retention.FOREVER
-                && (retention.maxAgeMillis() == TopicConfig.Retention.FOREVER || retention.maxAgeMillis() >= 2 * delay);
     }
 }

@@ -11,7 +11,6 @@ import io.gokafka.broker.metadata.ClusterRecord.GroupConfigured;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.SettingRules;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,6 @@ public final class GroupConfigDecisions {
     /** Changes a group's settings, whether or not the group exists. */
     public static Decision<AlterGroupConfig.Result> alter(
             ClusterState state, AlterGroupConfig request, SettingRules rules, FairShare fair) {
-        state.level().require(FeatureLevel.GROUP_CONFIGS, "consumer group settings");
         String group = request.group();
         checkName(group);
         ConfigDecisions.checkNamedOnce(request.changes());

@@ -42,7 +42,7 @@ public final class LevelDecisions {
                 : List.of();
     }
 
-    /** Gives the cluster its secret, if it has none and its level allows one. */
+    /** Gives the cluster its secret, if it {@linkplain #lacksSecret lacks one}. */
     public static Decision<Boolean> setSecret(ClusterState state, ClusterSecret fresh) {
         if (!lacksSecret(state.view())) {
             return Decision.unchanged(false);
@@ -52,7 +52,7 @@ public final class LevelDecisions {
 
     /** Whether the feature level allows a cluster secret and none has been set yet. */
     public static boolean lacksSecret(ClusterImage image) {
-        return image.level().includes(FeatureLevel.SECRET) && image.secret().isEmpty();
+        return image.level().includes(FeatureLevel.BASE) && image.secret().isEmpty();
     }
 
     /** Rejects a broker that is too old for the cluster's feature level, because it would stop at the first record that it cannot read. */

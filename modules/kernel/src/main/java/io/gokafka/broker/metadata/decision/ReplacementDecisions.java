@@ -31,7 +31,7 @@ public final class ReplacementDecisions {
         boolean isEmptyDisk = request.clusterId().isEmpty() && !image.fenced().contains(request.directory());
         return image.broker(request.id())
                 .filter(member -> !member.directory().equals(request.directory()))
-                .filter(_ -> isEmptyDisk && image.level().includes(FeatureLevel.OPERATIONS));
+                .filter(_ -> isEmptyDisk && image.level().includes(FeatureLevel.BASE));
     }
 
     /**

@@ -20,7 +20,6 @@ import io.gokafka.broker.metadata.ClusterRecord.UserChanged;
 import io.gokafka.broker.metadata.ClusterRecord.UserDeleted;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.metadata.Password;
-import io.gokafka.broker.metadata.PasswordChange;
 import io.gokafka.broker.metadata.SecurityImage;
 import io.gokafka.broker.state.Decision;
 import io.gokafka.broker.state.FeatureLevel;
@@ -47,14 +46,7 @@ public final class SecurityDecisions {
     private SecurityDecisions() {}
 
     public static Decision<AlterAcls.Result> alter(ClusterState state, AlterAcls request) {
-        state.level().require(FeatureLevel.SECURITY, "ACLs");
         request.add().forEach(SecurityDecisions::check);
-        if (request.add().stream().anyMatch(acl -> acl.type() == ResourceType.SUBJECT)) {
-            state.level().require(FeatureLevel.SCHEMAS, "ACLs for subjects");
-        }
-        if (addsGroups(request)) {
-            state.level().require(FeatureLevel.JGROUPS_RAFT, "ACLs for groups");
-        }
         checkAtOnce(request.add().size() + request.remove().size());
         List<Acl> all = state.view().security().acls();
         List<Acl> removed = all.stream()
@@ -107,7 +99,6 @@ public final class SecurityDecisions {
     /** Creates, changes or deletes a user. {@code initial} holds the user's credentials from the initial users file. */
     public static Decision<AlterUser.Result> alter(
             ClusterState state, AlterUser request, List<ScramCredential> initial, long nowMillis) {
-        state.level().require(FeatureLevel.SECURITY, "users");
         String name = request.name();
         checkUserName(name);
         Map<String, List<ScramCredential>> users = state.view().security().users();
@@ -122,14 +113,12 @@ public final class SecurityDecisions {
         }
         checkRoom(users.size() - deleted + (users.getOrDefault(name, List.of()).isEmpty() ? 1 : 0), "users");
         Password after = before.after(request, nowMillis);
-        Optional<PasswordChange> change =
-                after.change().filter(_ -> state.level().includes(FeatureLevel.ACCOUNTS));
         // Kafka's clients delete credentials and not users, so they leave `exists` empty. The user can still
         // authenticate with a certificate.
         boolean deletesUser = after.credentials().isEmpty() && request.exists().orElse(false);
         boolean isRemembered = !initial.isEmpty() || (deletesUser && deleted < MAX_ENTRIES);
         List<ClusterRecord> records = new ArrayList<>();
-        records.add(new UserChanged(name, after.credentials(), isRemembered, change));
+        records.add(new UserChanged(name, after.credentials(), isRemembered, after.change()));
         if (recordsDeletion(state, name, initial, deletesUser)) {
             records.add(new UserDeleted(name, nowMillis));
         }
@@ -173,8 +162,7 @@ public final class SecurityDecisions {
                     && security.password(request.name(), initial).credentials().isEmpty()
                     && !security.isDeleted(request.name(), initial);
         }
-        return state.level().includes(FeatureLevel.ACCOUNTS)
-                && !security.users().containsKey(request.name())
+        return !security.users().containsKey(request.name())
                 && security.acls().stream().anyMatch(acl -> acl.principal().equals(Acl.USER + request.name()));
     }
 
@@ -200,13 +188,8 @@ public final class SecurityDecisions {
     }
 
     public static Decision<AlterQuotas.Result> alter(ClusterState state, AlterQuotas request) {
-        state.level().require(FeatureLevel.SECURITY, "quotas");
         QuotaEntity entity = request.entity();
         check(entity, request.set().keySet());
-        state.level()
-                .require(
-                        SecurityImage.levelOf(entity, request.set().keySet()),
-                        "controller_mutation_rate and per-IP quotas");
         Stream.of(entity.user(), entity.clientId(), entity.ip())
                 .flatMap(Optional::stream)
                 .filter(name -> !name.equals(QuotaEntity.DEFAULT))

@@ -11,7 +11,6 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
 import io.gokafka.broker.metadata.ClusterState;
 import io.gokafka.broker.state.Decision;
-import io.gokafka.broker.state.FeatureLevel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,26 +21,17 @@ import java.util.OptionalLong;
 public final class ThrottleDecisions {
     private ThrottleDecisions() {}
 
-    /** Changes the rates of a broker or of the cluster. Removing a rate that is not set is not an error, at any feature level. */
+    /** Changes the rates of a broker or of the cluster. Removing a rate that is not set is not an error. */
     public static Decision<AlterThrottle.Result> alter(ClusterState state, AlterThrottle request) {
         ClusterImage image = state.view();
         request.broker().ifPresent(image::requireBroker);
         Throttle before = setFor(image, request.broker());
         Throttle after = changed(before, request);
-        if (!after.equals(before)) {
-            state.level().require(FeatureLevel.OPERATIONS, "throttles");
-        }
         return ClusterDecisions.decision(
                 request.validateOnly() || after.equals(before)
                         ? List.of()
                         : List.of(new ClusterRecord.ThrottleSet(after)),
                 new AlterThrottle.Result());
-    }
-
-    /** Whether the image has the rates that a request asks for. */
-    public static boolean isApplied(ClusterImage image, AlterThrottle request) {
-        Throttle now = setFor(image, request.broker());
-        return changed(now, request).equals(now);
     }
 
     private static Throttle setFor(ClusterImage image, Optional<BrokerId> broker) {
@@ -66,13 +56,12 @@ public final class ThrottleDecisions {
     }
 
     /**
-     * The rates as operators see them. There is no limit during a rolling upgrade, because earlier versions do not know the throttle's messages.
+     * The rates as operators see them.
      *
      * @param configured this broker's {@code move-rate}
      */
     public static DescribeThrottles.Result describe(ClusterImage image, long configured) {
-        return new DescribeThrottles.Result(
-                image.level().includes(FeatureLevel.OPERATIONS) ? configured : Throttles.UNLIMITED, image.throttles());
+        return new DescribeThrottles.Result(configured, image.throttles());
     }
 
     /** Converts the rates to the form that the consensus plugin takes. */

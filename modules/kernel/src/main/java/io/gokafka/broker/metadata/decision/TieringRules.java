@@ -3,7 +3,6 @@ package io.gokafka.broker.metadata.decision;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.dynamic.DynamicSettings;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.Tiering;
 import io.gokafka.broker.topic.TopicConfig;
 import java.util.HashMap;
@@ -16,9 +15,8 @@ public final class TieringRules {
     private TieringRules() {}
 
     /** Checks the settings of a topic. A topic that is not tiered may have any local retention. */
-    static void check(Map<String, String> configs, FeatureLevel level) {
+    static void check(Map<String, String> configs) {
         if (Tiering.isOnIn(configs)) {
-            level.require(FeatureLevel.TIERING, "tiered topics");
             localProblem(configs).ifPresent(problem -> {
                 throw invalid(problem);
             });

@@ -81,7 +81,7 @@ final class PasswordSession implements Session {
             return false; // review() decides
         }
         if (now.change().isEmpty()) {
-            return true; // an older broker is in the cluster, so the record does not say how the password was set
+            return true; // a record from an early release does not say how the password was set
         }
         return now.credential(credential.mechanism()).isPresent()
                 ? isReplacedFor(MAX_DOUBT)

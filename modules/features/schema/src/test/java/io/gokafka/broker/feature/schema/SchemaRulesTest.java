@@ -29,8 +29,8 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.Operation;
 import io.gokafka.api.security.ResourceType;
 import io.gokafka.api.security.SecurityMode;
+import io.gokafka.api.transport.TopicDirectory;
 import io.gokafka.broker.config.LineFormat;
-import io.gokafka.broker.request.TopicIndex;
 import io.gokafka.broker.security.access.Authorizer;
 import io.gokafka.broker.security.access.FeatureRules;
 import io.gokafka.broker.security.access.GuardedRequests;
@@ -155,7 +155,7 @@ final class SchemaRulesTest {
         FeatureRules rules = new FeatureRules();
         SchemaRules.addTo(rules);
         Authorizer authorizer = new Authorizer(SecurityMode.REQUIRED, Set.of(), () -> all, audit);
-        return new GuardedRequests(broker, authorizer, rules, new TopicIndex(), false, _ -> false);
+        return new GuardedRequests(broker, authorizer, rules, TopicDirectory.EMPTY, false, _ -> false);
     }
 
     private static String denied(Requests guarded, Request<?> request) {

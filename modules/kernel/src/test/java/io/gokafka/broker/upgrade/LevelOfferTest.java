@@ -1,4 +1,4 @@
-package io.gokafka.broker.lifecycle;
+package io.gokafka.broker.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,7 +7,6 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.request.DescribeFounding;
 import io.gokafka.api.request.Requests;
 import io.gokafka.api.transport.ClientTransport;
-import io.gokafka.broker.fake.Logged;
 import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.state.FeatureLevel;
 import java.util.Map;
@@ -16,20 +15,21 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class FoundingLevelTest {
+final class LevelOfferTest {
     private static final BrokerId A = new BrokerId("a");
     private static final BrokerId B = new BrokerId("b");
     private static final BrokerId C = new BrokerId("c");
 
     /** By their hosts. No router is open, as before the founding. */
-    private final Map<String, RequestRouter> brokers = Map.of("b", new RequestRouter(), "c", new RequestRouter());
+    private final Map<String, RequestRouter> brokers =
+            Map.of("b", new RequestRouter(() -> false), "c", new RequestRouter(() -> false));
 
     private RequestRouter at(String host) {
         return Objects.requireNonNull(brokers.get(host));
     }
 
     private void offers(String host, BrokerId broker, boolean holds) {
-        at(host).addEarly(FoundingLevel.KIND, (_, _) -> FoundingLevel.Offer.of(broker, holds));
+        at(host).addEarly(LevelOffer.KIND, (_, _) -> LevelOffer.of(broker, holds));
     }
 
     private FeatureLevel level(boolean holds) {
@@ -42,49 +42,36 @@ final class FoundingLevelTest {
             @Override
             public void close() {}
         };
-        return new FoundingLevel(connections, "grpc", FoundingLevel.Offer.of(A, holds))
-                .among(Stream.of(A, B, C)
-                        .map(id -> new DescribeFounding.Founder(
-                                id, UUID.randomUUID(), Map.of("grpc", new HostPort(id.value(), 1))))
-                        .toList());
+        return LevelOffer.of(A, holds)
+                .among(
+                        Stream.of(A, B, C)
+                                .map(id -> new DescribeFounding.Founder(
+                                        id, UUID.randomUUID(), Map.of("grpc", new HostPort(id.value(), 1))))
+                                .toList(),
+                        connections,
+                        "grpc");
     }
 
     @Test
     void theNewestLevelNeedsTheOfferOfEachFounder() {
         offers("b", B, false);
-        assertEquals(FeatureLevel.FOUNDING, level(false), "c is of an earlier version");
+        assertEquals(FeatureLevel.BASE, level(false), "c does not respond");
         offers("c", C, false);
         assertEquals(FeatureLevel.NEWEST, level(false));
-        assertEquals(FeatureLevel.FOUNDING, level(true));
+        assertEquals(FeatureLevel.BASE, level(true));
     }
 
     @Test
     void anyFounderCanHoldTheLevel() {
         offers("b", B, true);
         offers("c", C, false);
-        assertEquals(FeatureLevel.FOUNDING, level(false));
-    }
-
-    @Test
-    void onlyAHeldLevelCausesAWarning() {
-        try (Logged log = Logged.of(FoundingLevel.class)) {
-            offers("b", B, false);
-            assertEquals(FeatureLevel.FOUNDING, level(false), "c does not answer");
-            assertEquals(0, log.count("hold-feature-level"));
-
-            assertEquals(FeatureLevel.FOUNDING, level(true));
-            assertEquals(1, log.count("hold-feature-level"));
-
-            offers("c", C, true);
-            assertEquals(FeatureLevel.FOUNDING, level(false));
-            assertEquals(2, log.count("hold-feature-level"));
-        }
+        assertEquals(FeatureLevel.BASE, level(false));
     }
 
     @Test
     void anotherBrokerAtAFoundersAddressDoesNotCount() {
         offers("b", B, false);
         offers("c", B, false);
-        assertEquals(FeatureLevel.FOUNDING, level(false));
+        assertEquals(FeatureLevel.BASE, level(false));
     }
 }
