@@ -1,9 +1,7 @@
 package io.gokafka.broker.upgrade;
 
-import static io.gokafka.broker.lifecycle.WholeBrokers.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.broker.lifecycle.WholeBrokers;
@@ -40,7 +38,8 @@ final class LevelGateTest {
         assertEquals(OLD.number(), level());
         assertFalse(first.ready().isDone() || second.ready().isDone());
         assertTrue(identityOf("node0").contains("version=1"));
-        String refusal = brokers.refusal(new RaiseFeatureLevel(OptionalInt.empty(), false)).message();
+        String refusal = brokers.refusal(new RaiseFeatureLevel(OptionalInt.empty(), false))
+                .message();
         assertTrue(refusal.contains("node2 is not responding"), refusal);
 
         brokers.ready("node2", settings("node2"));
@@ -58,7 +57,9 @@ final class LevelGateTest {
 
         RemoveBroker removal = new RemoveBroker(new BrokerId("node2"), false);
         assertTrue(brokers.refusal(removal).message().contains("has the only copy of partition single-"));
-        assertEquals(ErrorCode.UNAVAILABLE, brokers.refusal(new DeleteTopic("orders", Optional.empty())).code());
+        assertEquals(
+                ErrorCode.UNAVAILABLE,
+                brokers.refusal(new DeleteTopic("orders", Optional.empty())).code());
         brokers.retry(new DeleteTopic("single", Optional.empty()));
         brokers.retry(removal);
         assertUpgraded();
@@ -88,23 +89,34 @@ final class LevelGateTest {
     /** No request lowers the level, so this writes the record directly while the hold keeps the leader from raising it again. */
     private void stopAtOldLevel(int count, Runnable more) {
         Map<BrokerId, FeatureContext> contexts = new ConcurrentHashMap<>();
-        brokers.withProbe(context -> contexts.put(context.kernel().self(), context)).startCluster(count, HOLD);
+        brokers.withProbe(context -> contexts.put(context.kernel().self(), context))
+                .startCluster(count, HOLD);
         brokers.call(new CreateTopic(ORDERS.topic(), 1, count, Map.of(), false));
         brokers.retry(new FindCoordinator("billing"));
         brokers.retry(new CommitOffsets("billing", Optional.empty(), Map.of(ORDERS, new CommittedOffset(7, ""))));
         more.run();
         BrokerId leader = brokers.metadata().metadataLeader().orElseThrow();
-        Await.result(Objects.requireNonNull(contexts.get(leader)).kernel().metadata().change(_ -> List.of(new ClusterRecord.LevelRaised(OLD))));
-        Await.until("all brokers have the level", () -> contexts.values().stream()
-                .allMatch(context -> context.kernel().metadata().image().level().equals(OLD)));
+        Await.result(Objects.requireNonNull(contexts.get(leader))
+                .kernel()
+                .metadata()
+                .change(_ -> List.of(new ClusterRecord.LevelRaised(OLD))));
+        Await.until(
+                "all brokers have the level",
+                () -> contexts.values().stream()
+                        .allMatch(context ->
+                                context.kernel().metadata().image().level().equals(OLD)));
         for (RunningBroker broker : brokers.running()) {
-            addresses.put(broker.info().id().value(), Map.of("grpc-addr", WholeBrokers.address(broker, "grpc").toString()));
+            addresses.put(
+                    broker.info().id().value(),
+                    Map.of("grpc-addr", WholeBrokers.address(broker, "grpc").toString()));
             broker.close();
         }
     }
 
     private void awaitRejection(String reason) {
-        Await.until("clients are told: " + reason, () -> brokers.refusal(NEW_TOPIC).message().contains(reason));
+        Await.until(
+                "clients are told: " + reason,
+                () -> brokers.refusal(NEW_TOPIC).message().contains(reason));
         assertEquals(ErrorCode.UNAVAILABLE, brokers.refusal(NEW_TOPIC).code());
         assertTrue(brokers.page("/health/ready").contains(reason));
     }
@@ -117,11 +129,17 @@ final class LevelGateTest {
     }
 
     private long offset() {
-        return Objects.requireNonNull(brokers.retry(new FetchOffsets("billing", Optional.empty())).offsets().get(ORDERS)).offset();
+        return Objects.requireNonNull(brokers.retry(new FetchOffsets("billing", Optional.empty()))
+                        .offsets()
+                        .get(ORDERS))
+                .offset();
     }
 
     private int level() {
-        return brokers.ask(new DescribeBroker()).feature(Feature.LEVEL).orElseThrow().used();
+        return brokers.ask(new DescribeBroker())
+                .feature(Feature.LEVEL)
+                .orElseThrow()
+                .used();
     }
 
     private String identityOf(String broker) {

@@ -86,7 +86,8 @@ final class VersionCheckTest {
                 new DescribeBroker.Result(info, "1", List.of(), Duration.ZERO, 0, 0, 0, List.of(features), List.of()));
         responses.put(
                 Metadata.class,
-                new Metadata.Result(cluster, List.of(info), Optional.empty(), List.of(), List.of(), Map.of(), Map.of(), ""));
+                new Metadata.Result(
+                        cluster, List.of(info), Optional.empty(), List.of(), List.of(), Map.of(), Map.of(), ""));
     }
 
     private void starts(String cluster) {
@@ -94,12 +95,20 @@ final class VersionCheckTest {
                 DescribeFounding.class,
                 new DescribeFounding.Result(
                         new DescribeFounding.Founder(OTHER, new UUID(1, 2), Map.of()),
-                        Optional.of(cluster), Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.empty(), false));
+                        Optional.of(cluster),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false));
     }
 
     private void offers(int level) throws InterruptedException {
         InternalCall call = new InternalCall(LevelOffer.KIND.name(), new byte[0]);
-        responses.put(InternalCall.class, LevelOffer.KIND.serve(call, RequestContext.LOCAL, (_, _) -> new LevelOffer(OTHER, level)));
+        responses.put(
+                InternalCall.class,
+                LevelOffer.KIND.serve(call, RequestContext.LOCAL, (_, _) -> new LevelOffer(OTHER, level)));
     }
 
     private void assertAccepted() {
@@ -107,7 +116,8 @@ final class VersionCheckTest {
     }
 
     private void assertRefused(String words) {
-        ConfigException refusal = assertThrows(ConfigException.class, () -> check.checkMembers(CLUSTER, Map.of(OTHER, ADDRESS)));
+        ConfigException refusal =
+                assertThrows(ConfigException.class, () -> check.checkMembers(CLUSTER, Map.of(OTHER, ADDRESS)));
         assertTrue(refusal.toString().contains(words), refusal::toString);
     }
 

@@ -2,8 +2,8 @@ package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileErrors;
-import io.gokafka.api.config.TextLine;
 import io.gokafka.api.config.ValueSlips;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads a file of {@code key=value} lines in UTF-8. Lines that begin with {@code #} or {@code !} are comments, in any encoding.
+ * Reads a file of {@code key=value} lines in UTF-8. Lines that begin with {@code #} or {@code !} are comments.
  * A value is what stands behind
  * the first {@code =}, without the blanks around it: there are no quotes, no escapes and no comments behind it.
  */
@@ -39,20 +39,24 @@ final class ConfigFile {
      */
     static Map<String, LoadedConfig.Entry> read(Path file) {
         ConfigFile reader = new ConfigFile(file);
-        lines(file).stream().filter(line -> !isComment(line)).forEach(reader::accept);
+        List<String> lines = lines(file);
+        for (int i = 0; i < lines.size(); i++) {
+            if (!isComment(lines.get(i))) {
+                reader.accept(i + 1, lines.get(i));
+            }
+        }
         return reader.entries;
     }
 
     /** Whether a line sets nothing. */
-    static boolean isComment(TextLine line) {
-        String text = line.text().strip();
+    static boolean isComment(String line) {
+        String text = line.strip();
         return text.isEmpty() || text.startsWith("#") || text.startsWith("!");
     }
 
-    private void accept(TextLine read) {
-        String line = ValueSlips.withBareKey(read.text()).strip();
-        int number = read.number();
-        if (read.isLatin1() || line.contains("\0")) {
+    private void accept(int number, String text) {
+        String line = ValueSlips.withBareKey(text).strip();
+        if (line.contains("\0")) {
             throw new ConfigException(at(number) + " is not valid UTF-8; save the file as UTF-8");
         }
         int equals = line.indexOf('=');
@@ -87,7 +91,7 @@ final class ConfigFile {
         return "line " + line + " of " + file;
     }
 
-    private static List<TextLine> lines(Path file) {
+    private static List<String> lines(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new ConfigException(
                     "configuration file " + file.toAbsolutePath() + " does not exist or is not a file");
@@ -97,7 +101,7 @@ final class ConfigFile {
                 throw new ConfigException(
                         "configuration file " + file + " is larger than 1 MiB; check that it is the right file");
             }
-            return TextLine.readAll(file);
+            return TextFiles.readLines(file);
         } catch (IOException e) {
             throw new ConfigException("cannot read configuration file " + file + ": " + FileErrors.explain(e));
         }

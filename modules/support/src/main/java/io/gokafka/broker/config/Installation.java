@@ -2,7 +2,7 @@ package io.gokafka.broker.config;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.config.TextLine;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ public record Installation(Optional<Path> home, Optional<Path> named, Path syste
     /** Whether the file has more than comments. One that cannot be read counts, so that its reader tells what is wrong. */
     private static boolean setsSomething(Path file) {
         try {
-            return !TextLine.readAll(file).stream().allMatch(ConfigFile::isComment);
+            return !TextFiles.readLines(file).stream().allMatch(ConfigFile::isComment);
         } catch (IOException e) {
             return true;
         }

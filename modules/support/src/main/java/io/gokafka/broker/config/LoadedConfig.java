@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * What the sources say, with the origin of each value. A broker starts in two steps, as its plugins declare keys of their own:
@@ -123,9 +124,13 @@ public final class LoadedConfig {
 
     /** Whether any source sets a key that begins with a prefix, such as {@code object-store.s3.}. */
     public boolean hasKeyUnder(String prefix) {
-        String variable = EnvironmentNames.of(ConfigKey.text(prefix, "", ""));
+        String variable = variableOf(prefix);
         return merged(List.of()).keySet().stream().anyMatch(key -> key.startsWith(prefix))
                 || environment.keySet().stream().anyMatch(name -> name.startsWith(variable));
+    }
+
+    private static String variableOf(String name) {
+        return EnvironmentNames.of(ConfigKey.text(name, "", ""));
     }
 
     /** Where a key's value came from, for people; empty when it has its default. */
@@ -157,6 +162,8 @@ public final class LoadedConfig {
         return entries.entrySet().stream()
                 .filter(entry -> !names.contains(entry.getKey()))
                 .map(entry -> UnknownKeys.ofKafka(entry.getKey(), entry.getKey(), entry.getValue())
+                        .or(() -> RemovedSettings.message(
+                                entry.getKey(), entry.getValue().origin(), UnaryOperator.identity(), names))
                         .orElseGet(() -> UnknownKeys.message(
                                 "setting", entry.getKey(), entry.getValue().origin(), names)))
                 .toList();
@@ -172,6 +179,7 @@ public final class LoadedConfig {
                                 name,
                                 KafkaNames.ofVariable(name),
                                 new Entry(environment.getOrDefault(name, ""), origin))
+                        .or(() -> RemovedSettings.message(name, origin, LoadedConfig::variableOf, variables))
                         .orElseGet(() -> UnknownKeys.message("setting", name, origin, variables)))
                 .toList();
     }

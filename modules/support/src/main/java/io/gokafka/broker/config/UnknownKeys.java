@@ -1,5 +1,6 @@
 package io.gokafka.broker.config;
 
+import io.gokafka.common.text.Suggestions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -50,25 +51,8 @@ final class UnknownKeys {
                 .filter(candidate -> distance(name, candidate) <= Math.max(2, candidate.length() / 3));
     }
 
-    /** Levenshtein's: how many characters to insert, delete or replace. Long names are not similar to anything. */
-    private static int distance(String a, String b) {
-        if (a.length() > 100) {
-            return Integer.MAX_VALUE;
-        }
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int above = row[j];
-                int replaced = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(replaced, 1 + Math.min(above, row[j - 1]));
-                diagonal = above;
-            }
-        }
-        return row[b.length()];
+    /** Long names are not similar to anything. */
+    private static int distance(String name, String candidate) {
+        return name.length() > 100 ? Integer.MAX_VALUE : Suggestions.distance(name, candidate);
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileErrors;
-import io.gokafka.api.config.TextLine;
 import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
@@ -16,6 +15,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.Password;
 import io.gokafka.broker.metadata.SecurityImage;
 import io.gokafka.broker.text.Printable;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -75,10 +75,9 @@ public final class Users {
      */
     public static Map<String, List<ScramCredential>> read(Path file) {
         try {
-            return TextLine.readAll(file).stream()
-                    .filter(line ->
-                            !line.text().isBlank() && !line.text().strip().startsWith("#"))
-                    .map(Users::textOf)
+            return TextFiles.readLines(file).stream()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                     .collect(Collectors.groupingBy(
                             Users::nameOf,
                             Collectors.mapping(
@@ -89,13 +88,6 @@ public final class Users {
         } catch (IOException e) {
             throw new ConfigException("cannot read initial-users-file " + file + ": " + FileErrors.explain(e));
         }
-    }
-
-    private static String textOf(TextLine line) {
-        if (line.isLatin1()) {
-            throw new IllegalArgumentException("line " + line.number() + " is not valid UTF-8");
-        }
-        return line.text().strip();
     }
 
     private static String nameOf(String line) {

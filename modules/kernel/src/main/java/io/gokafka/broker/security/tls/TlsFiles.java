@@ -4,9 +4,9 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.config.TextLine;
 import io.gokafka.api.tls.KeyFile;
 import io.gokafka.broker.config.SecurityKeys;
+import io.gokafka.common.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,10 +81,7 @@ public final class TlsFiles {
 
     private static String firstLine(Path file) {
         try {
-            return TextLine.readAll(file).stream()
-                    .map(TextLine::text)
-                    .findFirst()
-                    .orElse("");
+            return TextFiles.readLines(file).stream().findFirst().orElse("");
         } catch (IOException e) {
             throw new ConfigException(
                     "cannot read " + SecurityKeys.PASSWORD.name() + " " + file + ": " + FileErrors.explain(e));
