@@ -18,6 +18,7 @@ import io.gokafka.broker.feature.BuiltInFeatures;
 import io.gokafka.broker.lifecycle.BrokerStartup;
 import io.gokafka.broker.lifecycle.RunningBroker;
 import io.gokafka.broker.plugin.Plugins;
+import io.gokafka.common.time.Deadline;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +118,7 @@ public final class Broker implements AutoCloseable {
                 .map(each -> new AlterTopicConfig.Change(
                         each.getKey(), AlterTopicConfig.Operation.SET, Optional.of(each.getValue())))
                 .toList();
-        long deadline = System.nanoTime() + DEFAULTS_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(DEFAULTS_TIMEOUT);
         while (true) {
             try {
                 running.requests()
@@ -128,7 +129,7 @@ public final class Broker implements AutoCloseable {
                 if (!(e.getCause() instanceof RequestException failure)) {
                     throw new IllegalStateException(e);
                 }
-                if (!failure.code().isRetriable() || System.nanoTime() - deadline > 0) {
+                if (!failure.code().isRetriable() || deadline.passed()) {
                     throw failure;
                 }
                 Thread.sleep(RETRY_PAUSE);

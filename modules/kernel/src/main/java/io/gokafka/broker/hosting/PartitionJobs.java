@@ -3,6 +3,7 @@ package io.gokafka.broker.hosting;
 import io.gokafka.api.LogId;
 import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import io.gokafka.broker.thread.Loop;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -216,10 +217,10 @@ final class PartitionJobs implements Loop, AutoCloseable {
             running = new ArrayList<>(threads);
         }
         running.forEach(Thread::interrupt);
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(TIMEOUT);
         try {
             for (Thread thread : running) {
-                thread.join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
+                thread.join(deadline.remaining(TIMEOUT));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

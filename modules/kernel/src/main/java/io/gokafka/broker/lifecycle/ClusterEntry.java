@@ -9,6 +9,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.datadir.DefaultStorageFile;
 import io.gokafka.broker.datadir.Identity;
 import io.gokafka.broker.lifecycle.JoinAddresses.Reply;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashSet;
@@ -77,7 +78,7 @@ final class ClusterEntry {
             own.listed(List.of(self.id()));
             return formerPeers.awaitCall() ? joinCallers() : join.bootstrap();
         }
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.in(timeout);
         boolean isListed = false;
         own.free();
         // The first round does not wait for brokers that are down.
@@ -87,7 +88,7 @@ final class ClusterEntry {
             if (entered.isPresent()) {
                 return entered.get();
             }
-            if (!isListed && System.nanoTime() - deadline > 0) {
+            if (!isListed && deadline.passed()) {
                 throw new RequestException(
                         ErrorCode.TIMEOUT,
                         "failed to join a cluster within " + timeout.toSeconds() + " s (" + problem

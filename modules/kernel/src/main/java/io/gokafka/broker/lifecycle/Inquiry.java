@@ -6,6 +6,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Response;
 import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,10 +28,10 @@ record Inquiry(ClientTransport connections) {
             new TreeMap<>(addresses)
                     .forEach((broker, address) ->
                             asked.put(broker, connections.broker(address).submit(question, RequestContext.LOCAL)));
-            long deadline = System.nanoTime() + TIMEOUT.toNanos();
+            Deadline deadline = Deadline.in(TIMEOUT);
             for (var each : asked.entrySet()) {
                 try {
-                    long left = Math.max(0, deadline - System.nanoTime());
+                    long left = deadline.remainingNanos();
                     answers.put(each.getKey(), each.getValue().get(left, TimeUnit.NANOSECONDS));
                 } catch (ExecutionException | TimeoutException _) {
                     // no response; the caller retries later

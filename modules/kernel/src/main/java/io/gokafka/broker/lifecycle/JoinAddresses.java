@@ -9,6 +9,7 @@ import io.gokafka.api.security.Tls;
 import io.gokafka.api.transport.ClientTransport;
 import io.gokafka.broker.http.HttpBootstrap;
 import io.gokafka.broker.peer.DirectCall;
+import io.gokafka.common.time.Deadline;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -99,9 +100,9 @@ final class JoinAddresses {
         while (replies.size() < addresses.size() && replies.stream().noneMatch(Reply::isOfMember)) {
             replies.add(arriving.take());
         }
-        long deadline = System.nanoTime() + afterMember.toNanos();
+        Deadline deadline = Deadline.in(afterMember);
         while (replies.size() < addresses.size()) {
-            Reply reply = arriving.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            Reply reply = arriving.poll(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
             if (reply == null) {
                 break;
             }

@@ -8,6 +8,7 @@ import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.text.RecoveryAdvice;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -123,12 +124,12 @@ public final class MetadataLeader {
 
     private static <R> R untilDone(Attempt<R> attempt, Predicate<RequestException> isWorthAnother, Duration timeout)
             throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.in(timeout);
         while (true) {
             try {
                 return attempt.make();
             } catch (RequestException e) {
-                if (!isWorthAnother.test(e) || System.nanoTime() > deadline) {
+                if (!isWorthAnother.test(e) || deadline.passed()) {
                     throw e;
                 }
             }

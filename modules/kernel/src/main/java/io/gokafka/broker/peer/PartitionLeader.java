@@ -6,6 +6,7 @@ import io.gokafka.api.request.Request;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.Response;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -60,7 +61,7 @@ public final class PartitionLeader {
             String topic, int partition, Request<R> request, Action<R> here, RequestContext context)
             throws InterruptedException {
         boolean passOn = !peers.isBroker(context, self);
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 Optional<BrokerId> leader = leaders.leader(topic, partition);
@@ -73,7 +74,7 @@ public final class PartitionLeader {
                 throw new RequestException(
                         ErrorCode.NO_LEADER, "this broker is not the leader of partition " + topic + "-" + partition);
             } catch (RequestException e) {
-                if (!passOn || !isWorthAnotherTry(e) || System.nanoTime() > deadline) {
+                if (!passOn || !isWorthAnotherTry(e) || deadline.passed()) {
                     throw e;
                 }
             }

@@ -12,6 +12,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.Partition;
 import io.gokafka.broker.partition.Recoveries;
 import io.gokafka.broker.partition.replica.Replica;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,11 +42,11 @@ record DescribeLeadersHandler(ClusterMetadata metadata, HostedPartitions hosted)
                 .distinct()
                 .flatMap(name -> begin(name, request).stream())
                 .toList();
-        long deadline = System.nanoTime() + CONFIRM_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(CONFIRM_TIMEOUT);
         List<DescribeLeaders.Leader> leaders = new ArrayList<>();
         for (Question question : questions) {
             try {
-                question.confirmation.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+                question.confirmation.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
                 describe(question, request.replica()).ifPresent(leaders::add);
             } catch (ExecutionException
                     | TimeoutException

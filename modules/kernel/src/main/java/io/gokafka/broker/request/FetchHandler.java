@@ -14,6 +14,7 @@ import io.gokafka.broker.partition.HostedPartition;
 import io.gokafka.broker.partition.read.CommittedSlice;
 import io.gokafka.broker.partition.read.PartitionReader;
 import io.gokafka.broker.tier.TieredReads;
+import io.gokafka.common.time.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,9 +83,9 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
      * fetch waits and eventually fails, because consumers may mistake an empty response for the end of the log.
      */
     private Fetch.Result readOrAwaitDownloads(Fetch request) throws InterruptedException {
-        long deadline = System.nanoTime() + PartitionReader.LOAD_TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(PartitionReader.LOAD_TIMEOUT);
         while (true) {
-            Downloads downloads = new Downloads(deadline - System.nanoTime() > 0);
+            Downloads downloads = new Downloads(!deadline.passed());
             Fetch.Result result = read(request, downloads);
             if (!downloads.isAnyRunning
                     || result.partitions().stream()

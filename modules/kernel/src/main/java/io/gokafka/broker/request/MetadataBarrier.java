@@ -16,6 +16,7 @@ import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.PeerRequest;
 import io.gokafka.broker.peer.Peers;
 import io.gokafka.broker.security.login.Users;
+import io.gokafka.common.time.Deadline;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -202,9 +203,9 @@ public final class MetadataBarrier {
 
     /** Waits until this broker's image, partitions and sessions reflect a goal. */
     private boolean reach(Goal goal) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(TIMEOUT);
         long index = Long.MAX_VALUE;
-        while (deadline - System.nanoTime() > 0) {
+        while (!deadline.passed()) {
             index = Math.min(index, committedIndex(goal.offset()));
             if (directory.hosted().placedIndex() >= index
                     && goal.topics().stream()

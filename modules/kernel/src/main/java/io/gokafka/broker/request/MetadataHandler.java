@@ -11,6 +11,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
 import io.gokafka.broker.peer.Peers;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,9 +103,9 @@ final class MetadataHandler implements BlockingHandler<Metadata, Metadata.Result
             List<Metadata.Topic> topics,
             Map<String, Failure> failures)
             throws InterruptedException {
-        long deadline = System.nanoTime() + creation.toNanos();
+        Deadline deadline = Deadline.in(creation);
         for (String name : request.topics()) {
-            Duration left = Duration.ofNanos(deadline - System.nanoTime());
+            Duration left = deadline.remaining();
             try {
                 ClusterImage.Topic topic =
                         lookup.topic(name, request.create(), context, left).orElseThrow(() -> lookup.unknown(name));

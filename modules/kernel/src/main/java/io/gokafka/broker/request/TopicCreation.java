@@ -11,6 +11,7 @@ import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord.TopicCreated;
 import io.gokafka.broker.metadata.control.ClusterMetadata;
 import io.gokafka.broker.peer.MetadataLeader;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +90,7 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
             RequestContext context,
             Duration atMost)
             throws InterruptedException {
-        long deadline = System.nanoTime() + atMost.toNanos();
+        Deadline deadline = Deadline.in(atMost);
         try {
             leader.apply(request, here, context, atMost);
         } catch (RequestException e) {
@@ -104,7 +105,7 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
                 throw e;
             }
         }
-        Duration left = Duration.ofNanos(deadline - System.nanoTime());
+        Duration left = deadline.remaining();
         awaitUsable(request.name(), 1, context, left.compareTo(USABLE_WITHIN) < 0 ? left : USABLE_WITHIN);
     }
 
@@ -129,14 +130,14 @@ public final class TopicCreation implements BlockingHandler<CreateTopic, CreateT
     /** Looks for leaders wherever they appear first: in this broker's own replicas or in the metadata. */
     private void awaitUsable(String name, int partitions, RequestContext context, Duration within)
             throws InterruptedException {
-        long deadline = System.nanoTime() + within.toNanos();
+        Deadline deadline = Deadline.in(within);
         if (!metadata.await(image -> has(image, name, partitions), within)) {
             throw new RequestException(
                     ErrorCode.TIMEOUT,
                     "topic '" + name
                             + "' was created or changed, but this broker has not seen the change yet; try again");
         }
-        while (System.nanoTime() < deadline && !hasLeaders(name)) {
+        while (!deadline.passed() && !hasLeaders(name)) {
             metadata.await(image -> hasLeaders(name), Duration.ofMillis(20));
         }
         // Other brokers cannot learn of leaders that do not exist, for example if the assigned brokers are down.

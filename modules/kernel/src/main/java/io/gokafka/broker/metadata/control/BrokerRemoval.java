@@ -16,6 +16,7 @@ import io.gokafka.broker.metadata.ClusterRecord.BrokerRegistered;
 import io.gokafka.broker.metadata.decision.ClusterDecisions;
 import io.gokafka.broker.metadata.decision.DiskRoom;
 import io.gokafka.broker.metadata.decision.RemovalDecisions;
+import io.gokafka.common.time.Deadline;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,10 +133,10 @@ public final class BrokerRemoval {
                     return RemovalDecisions.drain(image, id, consensus.reachable(), new DiskRoom(image, usage));
                 })
                 .join();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (isVoter(id) || !countOn(metadata.image(), id).isEmpty() || isVoterElsewhere(id)) {
             RemovalDecisions.checkNotCancelled(metadata.image(), id);
-            if (System.nanoTime() > deadline) {
+            if (deadline.passed()) {
                 SortedSet<TopicPartition> stuck = stuckOn(id);
                 if (!stuck.isEmpty()) {
                     Thread.sleep(LEADERLESS_GRACE);

@@ -17,6 +17,7 @@ import io.gokafka.broker.partition.replica.Deadlines;
 import io.gokafka.broker.partition.replica.Replica;
 import io.gokafka.broker.partition.state.StateTracker;
 import io.gokafka.broker.topic.TopicConfig;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -198,11 +199,10 @@ public final class PartitionWriter {
     }
 
     private CompletableFuture<Proposal.Entry> awaitInSyncReplicas(Proposal proposal, int replicas, Duration wait) {
-        long deadline = System.nanoTime() + wait.toNanos();
+        Deadline deadline = Deadline.in(wait);
         return proposal.committed()
                 .thenCombine(proposal.appended(), (entry, same) -> entry)
-                .thenCompose(entry ->
-                        inSync.await(entry, replicas, Duration.ofNanos(Math.max(0, deadline - System.nanoTime()))));
+                .thenCompose(entry -> inSync.await(entry, replicas, deadline.remaining()));
     }
 
     private Proposal propose(RecordBatch batch, Optional<TransactionRef> transaction, Duration wait) {
