@@ -4,7 +4,41 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.CommitOffsets;
+import io.gokafka.api.request.CommittedOffset;
+import io.gokafka.api.request.CreateTopic;
+import io.gokafka.api.request.DeleteTopic;
+import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Feature;
+import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.RaiseFeatureLevel;
+import io.gokafka.api.request.RemoveBroker;
+import io.gokafka.broker.extension.FeatureContext;
+import io.gokafka.broker.lifecycle.HttpReply;
+import io.gokafka.broker.lifecycle.RunningBroker;
 import io.gokafka.broker.lifecycle.WholeBrokers;
+import io.gokafka.broker.metadata.ClusterRecord;
+import io.gokafka.broker.state.FeatureLevel;
+import io.gokafka.tck.consensus.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Whole brokers that restart on metadata below the base level. */
 @Timeout(120)
@@ -16,6 +50,7 @@ final class LevelGateTest {
 
     private final Path folder;
     private final WholeBrokers brokers;
+    private final Map<String, Map<String, String>> addresses = new HashMap<>();
 
     LevelGateTest(@TempDir Path folder) {
         this.folder = folder;
@@ -48,9 +83,7 @@ final class LevelGateTest {
 
     @Test
     void aLostMemberIsRemovedBehindTheGate() {
-        stopAtOldLevel(3, () -> {
-            brokers.call(new CreateTopic("single", 3, 1, Map.of(), false));
-        });
+        stopAtOldLevel(3, () -> brokers.call(new CreateTopic("single", 3, 1, Map.of(), false)));
         brokers.start("node0", settings("node0"));
         brokers.start("node1", settings("node1"));
         awaitRejection("node2 is not responding");
@@ -80,8 +113,6 @@ final class LevelGateTest {
         assertUpgraded();
     }
 
-    private final Map<String, Map<String, String>> addresses = new HashMap<>();
-
     private Map<String, String> settings(String broker) {
         return addresses.getOrDefault(broker, Map.of());
     }
@@ -92,8 +123,8 @@ final class LevelGateTest {
         brokers.withProbe(context -> contexts.put(context.kernel().self(), context))
                 .startCluster(count, HOLD);
         brokers.call(new CreateTopic(ORDERS.topic(), 1, count, Map.of(), false));
-        brokers.retry(new FindCoordinator("billing"));
-        brokers.retry(new CommitOffsets("billing", Optional.empty(), Map.of(ORDERS, new CommittedOffset(7, ""))));
+        brokers.retry(new CommitOffsets(
+                "billing", Optional.empty(), Map.of(ORDERS, CommittedOffset.of(7)), Optional.empty()));
         more.run();
         BrokerId leader = brokers.metadata().metadataLeader().orElseThrow();
         Await.result(Objects.requireNonNull(contexts.get(leader))
@@ -118,7 +149,9 @@ final class LevelGateTest {
                 "clients are told: " + reason,
                 () -> brokers.refusal(NEW_TOPIC).message().contains(reason));
         assertEquals(ErrorCode.UNAVAILABLE, brokers.refusal(NEW_TOPIC).code());
-        assertTrue(brokers.page("/health/ready").contains(reason));
+        HttpReply ready = HttpReply.of(brokers.address(BrokerInfo.HTTP), "GET /health/ready", "", "Host: localhost");
+        assertEquals(503, ready.status());
+        assertTrue(ready.body().contains(reason), ready::body);
     }
 
     private void assertUpgraded() {
@@ -129,7 +162,7 @@ final class LevelGateTest {
     }
 
     private long offset() {
-        return Objects.requireNonNull(brokers.retry(new FetchOffsets("billing", Optional.empty()))
+        return Objects.requireNonNull(brokers.retry(new FetchOffsets("billing", Optional.empty(), Optional.empty()))
                         .offsets()
                         .get(ORDERS))
                 .offset();

@@ -4,6 +4,32 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.api.BrokerId;
+import io.gokafka.api.BrokerInfo;
+import io.gokafka.api.HostPort;
+import io.gokafka.api.config.ConfigException;
+import io.gokafka.api.request.DescribeBroker;
+import io.gokafka.api.request.DescribeFounding;
+import io.gokafka.api.request.ErrorCode;
+import io.gokafka.api.request.Feature;
+import io.gokafka.api.request.InternalCall;
+import io.gokafka.api.request.Metadata;
+import io.gokafka.api.request.Request;
+import io.gokafka.api.request.RequestContext;
+import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.Requests;
+import io.gokafka.api.request.Response;
+import io.gokafka.api.transport.ClientTransport;
+import io.gokafka.broker.state.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+
 final class VersionCheckTest {
     private static final BrokerId OTHER = new BrokerId("other");
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 1);
