@@ -15,6 +15,7 @@ import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.FetchOffsets;
+import io.gokafka.api.request.FindCoordinator;
 import io.gokafka.api.request.RaiseFeatureLevel;
 import io.gokafka.api.request.RemoveBroker;
 import io.gokafka.broker.extension.FeatureContext;
@@ -63,7 +64,7 @@ final class LevelGateTest {
     }
 
     @Test
-    void theLevelWaitsForTheLastMemberAndFeaturesThenFindTheirState() {
+    void theLevelWaitsForTheLastMemberAndFeaturesThenFindTheirState() throws IOException {
         stopAtOldLevel(3, () -> {});
         RunningBroker first = brokers.start("node0", settings("node0"));
         RunningBroker second = brokers.start("node1", settings("node1"));
@@ -82,7 +83,7 @@ final class LevelGateTest {
     }
 
     @Test
-    void aLostMemberIsRemovedBehindTheGate() {
+    void aLostMemberIsRemovedBehindTheGate() throws IOException {
         stopAtOldLevel(3, () -> brokers.call(new CreateTopic("single", 3, 1, Map.of(), false)));
         brokers.start("node0", settings("node0"));
         brokers.start("node1", settings("node1"));
@@ -99,7 +100,7 @@ final class LevelGateTest {
     }
 
     @Test
-    void aHeldLevelWaitsForTheOperator() {
+    void aHeldLevelWaitsForTheOperator() throws IOException {
         stopAtOldLevel(1, () -> {});
         RunningBroker broker = brokers.start("node0", Map.of("hold-feature-level", "true"));
         awaitRejection("hold-feature-level is set on node0. Run 'gokafka brokers raise-level'");
@@ -118,11 +119,12 @@ final class LevelGateTest {
     }
 
     /** No request lowers the level, so this writes the record directly while the hold keeps the leader from raising it again. */
-    private void stopAtOldLevel(int count, Runnable more) {
+    private void stopAtOldLevel(int count, Runnable more) throws IOException {
         Map<BrokerId, FeatureContext> contexts = new ConcurrentHashMap<>();
         brokers.withProbe(context -> contexts.put(context.kernel().self(), context))
                 .startCluster(count, HOLD);
         brokers.call(new CreateTopic(ORDERS.topic(), 1, count, Map.of(), false));
+        brokers.retry(new FindCoordinator("billing"));
         brokers.retry(new CommitOffsets(
                 "billing", Optional.empty(), Map.of(ORDERS, CommittedOffset.of(7)), Optional.empty()));
         more.run();
@@ -141,6 +143,9 @@ final class LevelGateTest {
                     broker.info().id().value(),
                     Map.of("grpc-addr", WholeBrokers.address(broker, "grpc").toString()));
             broker.close();
+            Files.writeString(
+                    broker.dataDirectory().resolve("broker.properties"),
+                    identityOf(broker.info().id().value()).replace("version=2", "version=1"));
         }
     }
 

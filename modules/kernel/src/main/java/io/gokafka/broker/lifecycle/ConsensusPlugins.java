@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record ConsensusPlugins(LoadedConfig config, PluginLookup plugins) {
     private static final System.Logger LOG = System.getLogger(ConsensusPlugins.class.getName());
 
-    /** The plugin to use until a cluster specifies another. {@link ConsensusFile#claim} verifies the result under the directory lock. */
+    /** The plugin to use until a cluster specifies another. {@link ConsensusFile#check} verifies the result under the directory lock. */
     ConsensusProvider initial(Path directory) {
         return isConfigured() || !DataDirectory.isOfMember(directory)
                 ? configured()

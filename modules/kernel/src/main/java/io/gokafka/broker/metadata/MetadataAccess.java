@@ -126,12 +126,4 @@ public interface MetadataAccess {
 
     /** Whether topics may enable tiered storage while this broker is the metadata leader. */
     boolean allowsTiering();
-
-    /**
-     * Throws {@code UNSUPPORTED} while a broker may have an earlier version of the consensus plugin, which lacks restores, links, throttles
-     * and unclean elections.
-     *
-     * @param what the rejected operation, as a plural noun phrase for the error message
-     */
-    void requireUpgradedConsensus(String what);
 }

@@ -95,7 +95,7 @@ final class FetchHandler implements BlockingHandler<Fetch, Fetch.Result> {
             }
             result.close();
             try (WatchedPartitions watched = new WatchedPartitions(lookup, failures)) {
-                watched.awaitDownloads(request, deadline);
+                watched.awaitDownloads(request, deadline.nanos());
             }
         }
     }

@@ -37,27 +37,6 @@ public record FeatureLevel(int number) {
     /** The highest level that this version supports. */
     public static final FeatureLevel NEWEST = REMOVALS;
 
-    public static final FeatureLevel SECRET = new FeatureLevel(1);
-    public static final FeatureLevel TOPIC_HINTS = new FeatureLevel(2);
-    public static final FeatureLevel GROUP_CONFIGS = new FeatureLevel(3);
-    public static final FeatureLevel TRANSACTIONS = new FeatureLevel(4);
-    public static final FeatureLevel SECURITY = new FeatureLevel(5);
-    public static final FeatureLevel RACKS = new FeatureLevel(6);
-    public static final FeatureLevel ACCOUNTS = new FeatureLevel(7);
-    public static final FeatureLevel OPERATIONS = new FeatureLevel(8);
-    public static final FeatureLevel LINKS = new FeatureLevel(9);
-    public static final FeatureLevel SCHEMAS = new FeatureLevel(10);
-    public static final FeatureLevel QUEUES = new FeatureLevel(11);
-    public static final FeatureLevel BROKER_CONFIGS = new FeatureLevel(12);
-    public static final FeatureLevel STANDBY = new FeatureLevel(13);
-    public static final FeatureLevel BACKUPS = new FeatureLevel(14);
-    public static final FeatureLevel TIERING = new FeatureLevel(15);
-    public static final FeatureLevel STORES = new FeatureLevel(16);
-    public static final FeatureLevel GUARDS = new FeatureLevel(17);
-    public static final FeatureLevel JGROUPS_RAFT = new FeatureLevel(18);
-    public static final FeatureLevel RESTORED_OFFSETS = new FeatureLevel(19);
-    public static final FeatureLevel FOUNDING = QUEUES;
-
     /** Whether data that needs the other level may be written at this one. */
     public boolean includes(FeatureLevel other) {
         return number >= other.number;

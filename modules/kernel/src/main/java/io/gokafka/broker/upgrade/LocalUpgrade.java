@@ -10,6 +10,7 @@ import io.gokafka.broker.datadir.ClusterGeneration;
 import io.gokafka.broker.datadir.ConsensusFile;
 import io.gokafka.broker.datadir.DataDirectory;
 import io.gokafka.broker.datadir.Identity;
+import io.gokafka.broker.offline.FormatConversion;
 import io.gokafka.broker.offline.StoredAddresses;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;

@@ -46,7 +46,7 @@ public final class LostCluster {
             Records.broker("c", 3),
             Records.broker("d", 4),
             Records.broker("e", 5),
-            new ClusterRecord.LevelRaised(FeatureLevel.RACKS),
+            new ClusterRecord.LevelRaised(new FeatureLevel(6)),
             new ClusterRecord.SecretSet(new ClusterSecret(new byte[32])),
             new ClusterRecord.ProducerIdsTaken(NEXT_PRODUCER_ID),
             Records.topic(

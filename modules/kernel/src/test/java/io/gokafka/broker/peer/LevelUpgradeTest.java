@@ -33,7 +33,7 @@ final class LevelUpgradeTest {
     private static final BrokerId OTHER = new BrokerId("other");
     private static final int NEWEST = FeatureLevel.NEWEST.number();
 
-    private final BrokerWorld world = new BrokerWorld();
+    private final BrokerWorld world = BrokerWorld.atLevel(FeatureLevel.NONE);
     private final AtomicInteger asked = new AtomicInteger();
 
     /** What the other one says when it is asked. */
@@ -129,6 +129,7 @@ final class LevelUpgradeTest {
         try (LevelUpgrade _ = start()) {
             assertStaysBehind(Optional.empty()); // it is down
             assertStaysBehind(Optional.of(says(OTHER, List.of()))); // it knows of no levels
+            assertStaysBehind(Optional.of(says(OTHER, knows(FeatureLevel.BASE.number() - 1))));
             assertStaysBehind(Optional.of(says(new BrokerId("stranger"), knows(NEWEST))));
             other = Optional.of(says(OTHER, knows(NEWEST - 1)));
             Await.until(

@@ -124,22 +124,6 @@ final class TopicConfigTest {
         assertEquals(DEFAULTS, TopicConfig.of(set, DEFAULTS));
     }
 
-    /** It would not open the partitions of such a topic. */
-    @Test
-    void whatABrokerOfTheFirstVersionDoesNotKnowIsRefusedWhileThereMayBeOne() {
-        for (Map.Entry<String, String> set : Map.of(
-                        "flush.messages", "1",
-                        "preallocate", "true",
-                        "segment.bytes", "2147483647",
-                        "max.message.bytes", "104857600")
-                .entrySet()) {
-            String message = refusal(set.getKey(), set.getValue());
-            assertTrue(message.contains(set.getKey()) && message.contains("older version"), message);
-            TopicConfig.check(Map.of(set.getKey(), set.getValue()));
-        }
-        TopicConfig.check(Map.of("preallocate", "false", "segment.bytes", "1GiB", "max.message.bytes", "33554432"));
-    }
-
     @Test
     void whatWouldBreakAPromiseIsRefusedByNameInAnyCase() {
         for (Map.Entry<String, String> set : Map.of(

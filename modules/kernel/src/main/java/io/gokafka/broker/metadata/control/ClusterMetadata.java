@@ -2,7 +2,6 @@ package io.gokafka.broker.metadata.control;
 
 import io.gokafka.api.BrokerId;
 import io.gokafka.api.consensus.Consensus;
-import io.gokafka.api.consensus.ConsensusProvider;
 import io.gokafka.api.request.AlterAcls;
 import io.gokafka.api.request.AlterBrokerConfig;
 import io.gokafka.api.request.AlterGroupConfig;
@@ -78,7 +77,6 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
             new FairShares(() -> image().security().acls(), Runtime.getRuntime().maxMemory());
     private final TopicPolicy topics;
     private final MetadataLog log;
-    private volatile String consensusName = "";
 
     private ClusterMetadata(
             Storage storage,
@@ -249,16 +247,6 @@ public final class ClusterMetadata implements MetadataAccess, AutoCloseable {
     @Override
     public void checkRoomForReplicas(long added) {
         topics.checkRoomForReplicas(image(), added);
-    }
-
-    /** Records which consensus plugin this broker runs. Call this before the first request. */
-    public void consensusIs(ConsensusProvider plugin) {
-        consensusName = plugin.name();
-    }
-
-    @Override
-    public void requireUpgradedConsensus(String what) {
-        image().level().require(FeatureLevel.NONE, what + " with consensus=" + consensusName);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.gokafka.broker.metadata.decision;
 import io.gokafka.broker.dynamic.DynamicSettings;
 import io.gokafka.broker.metadata.ClusterImage;
 import io.gokafka.broker.metadata.ClusterRecord;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.LoweredDelay;
 import io.gokafka.broker.topic.TopicSetting;
 import java.util.List;
@@ -15,13 +14,6 @@ import java.util.Map;
  */
 public final class DelayRules {
     private DelayRules() {}
-
-    /** Throws {@code UNSUPPORTED} if the settings include a delivery delay and the cluster's feature level is too low for it. */
-    public static void check(Map<String, String> configs, FeatureLevel level) {
-        if (configs.containsKey(TopicSetting.DELIVERY_DELAY)) {
-            level.require(FeatureLevel.QUEUES, "topics with " + TopicSetting.DELIVERY_DELAY);
-        }
-    }
 
     /**
      * The records that change a topic's settings.

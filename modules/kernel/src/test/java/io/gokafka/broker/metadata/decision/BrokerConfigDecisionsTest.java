@@ -31,7 +31,7 @@ final class BrokerConfigDecisionsTest {
             "t", uuid(1), 1, Map.of("min.compaction.lag.ms", "50", "compression.type", "zstd"), List.of(ids("a")));
 
     private ClusterState state =
-            state(broker("a", 1), broker("b", 2), TOPIC, new ClusterRecord.LevelRaised(FeatureLevel.BROKER_CONFIGS));
+            state(broker("a", 1), broker("b", 2), TOPIC, new ClusterRecord.LevelRaised(FeatureLevel.BASE));
 
     @Test
     void aTopicsValueComesBeforeABrokersAndThatBeforeTheClustersAlsoAfterASnapshot() {
@@ -71,14 +71,6 @@ final class BrokerConfigDecisionsTest {
         for (String overrides : List.of("5", "localhost:5", "10.0.0.1:-1", "10.0.0.1:1,")) {
             assertEquals(ErrorCode.INVALID_CONFIG, refusal("max.connections.per.ip.overrides", overrides), overrides);
         }
-    }
-
-    @Test
-    void nothingIsSetOrCompressedWhileAnUpgradeCanBeRolledBack() {
-        state = state(broker("a", 1), TOPIC, new ClusterRecord.LevelRaised(FeatureLevel.QUEUES));
-
-        assertEquals(ErrorCode.UNSUPPORTED, refusal("log.retention.ms", "1"));
-        assertEquals(Map.of("min.compaction.lag.ms", "50"), configsOn("a"));
     }
 
     private static List<Change> set(String name, String value) {

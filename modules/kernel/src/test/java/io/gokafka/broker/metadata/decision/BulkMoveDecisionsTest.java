@@ -55,7 +55,7 @@ final class BulkMoveDecisionsTest {
                 broker("b", 2),
                 broker("c", 3),
                 broker("d", 4),
-                new ClusterRecord.LevelRaised(FeatureLevel.OPERATIONS),
+                new ClusterRecord.LevelRaised(FeatureLevel.BASE),
                 new ClusterRecord.TopicCreated(
                         "t", uuid(1), partitions.getFirst().size(), Map.of(), partitions)));
         records.addAll(List.of(more));

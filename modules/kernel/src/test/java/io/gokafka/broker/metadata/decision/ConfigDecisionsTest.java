@@ -160,14 +160,14 @@ final class ConfigDecisionsTest {
 
     @Test
     void aBatchLimitAboveTheLargestBatchIsKeptAsInKafka() {
-        given(new ClusterRecord.LevelRaised(FeatureLevel.TIERING));
+        given(new ClusterRecord.LevelRaised(FeatureLevel.BASE));
         assertEquals(
                 "52428800", after(false, set("max.message.bytes", "52428800")).get("max.message.bytes"));
     }
 
     @Test
     void aLocalRetentionAboveTheInheritedRetentionIsRefusedButBlocksNoOtherChange() {
-        given(new ClusterRecord.LevelRaised(FeatureLevel.TIERING));
+        given(new ClusterRecord.LevelRaised(FeatureLevel.BASE));
         given(new ClusterRecord.BrokerConfigured(Optional.empty(), Map.of("log.retention.bytes", "5000000")));
         given(new ClusterRecord.TopicConfigured(
                 uuid(1), Map.of("remote.storage.enable", "true", "local.retention.ms", "31536000000")));

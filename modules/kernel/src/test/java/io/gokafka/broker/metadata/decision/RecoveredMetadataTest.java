@@ -18,7 +18,7 @@ final class RecoveredMetadataTest {
     @Test
     void aSurvivorThatWasDrainedOrGivenUpIsBackInService() {
         ClusterState state = Records.state(
-                new ClusterRecord.LevelRaised(FeatureLevel.OPERATIONS),
+                new ClusterRecord.LevelRaised(FeatureLevel.BASE),
                 Records.broker("a", 1),
                 Records.broker("b", 2),
                 new ClusterRecord.DrainSet(A, true),

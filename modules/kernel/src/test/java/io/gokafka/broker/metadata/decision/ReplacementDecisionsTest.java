@@ -66,7 +66,7 @@ final class ReplacementDecisionsTest {
     /** Brokers of older versions cannot fence. */
     @Test
     void clusterBelowTheLevelReplacesNothing() {
-        ClusterState upgrading = state(broker("a", 1), new LevelRaised(FeatureLevel.ACCOUNTS));
+        ClusterState upgrading = state(broker("a", 1), new LevelRaised(new FeatureLevel(18)));
 
         assertEquals(Optional.empty(), ReplacementDecisions.replaced(upgrading.view(), emptyDisk(7)));
     }
@@ -101,14 +101,14 @@ final class ReplacementDecisionsTest {
         ClusterState fresh = new ClusterState();
         List<Founder> founders =
                 List.of(new Founder(id("a"), uuid(1), endpoints(1)), new Founder(id("b"), uuid(2), endpoints(2)));
-        Records.replay(fresh, ClusterDecisions.found(fresh, founders, FeatureLevel.FOUNDING));
-        assertEquals(FeatureLevel.QUEUES, fresh.view().level(), "hold-feature-level would keep a lower level");
+        Records.replay(fresh, ClusterDecisions.found(fresh, founders, FeatureLevel.BASE));
+        assertEquals(FeatureLevel.BASE, fresh.view().level());
 
         assertEquals(List.of(broker("a", 1), broker("b", 2)), fresh.view().brokers());
         assertTrue(ReplacementDecisions.replaced(fresh.view(), emptyDisk(7)).isPresent());
         assertEquals(
                 List.of(),
-                ClusterDecisions.found(fresh, founders, FeatureLevel.FOUNDING).records());
+                ClusterDecisions.found(fresh, founders, FeatureLevel.BASE).records());
     }
 
     private void replay(ClusterRecord record) {

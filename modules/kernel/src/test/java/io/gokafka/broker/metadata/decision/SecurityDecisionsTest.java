@@ -40,15 +40,10 @@ class SecurityDecisionsTest {
 
     @Test
     void replacingOneCredentialTakesTheOldPasswordFromTheOther() {
-        for (FeatureLevel level : List.of(FeatureLevel.RACKS, FeatureLevel.NEWEST)) {
-            Accounts cluster = new Accounts(level);
-            cluster.set("old", SHA_256, SHA_512);
-            cluster.set("new", SHA_512);
-            assertEquals(List.of(SHA_512), mechanisms(cluster));
-            assertEquals(
-                    level.equals(FeatureLevel.NEWEST),
-                    cluster.password().change().isPresent());
-        }
+        accounts.set("old", SHA_256, SHA_512);
+        accounts.set("new", SHA_512);
+        assertEquals(List.of(SHA_512), mechanisms(accounts));
+        assertTrue(accounts.password().change().isPresent());
     }
 
     @Test
@@ -127,7 +122,7 @@ class SecurityDecisionsTest {
 
     @Test
     void theTimeOfADeletionOutlivesTheUsersRecreation() {
-        Accounts upgraded = new Accounts(FeatureLevel.ACCOUNTS);
+        Accounts upgraded = new Accounts(FeatureLevel.BASE);
         upgraded.set("first", SHA_512);
         upgraded.deleteUser();
         assertEquals(Map.of(), upgraded.image().security().deletions(), "older brokers could not read the record");
@@ -183,20 +178,16 @@ class SecurityDecisionsTest {
     }
 
     @Test
-    void newKindsOfQuotasWaitUntilAllBrokersCanReadThem() {
+    void quotasOfTheSecondRecordVersionAreReplayed() {
         for (AlterQuotas request : List.of(
                 set(ANN, QuotaType.CONTROLLER_MUTATION_RATE), set(ADDRESS, QuotaType.CONNECTION_CREATION_RATE))) {
-            assertEquals(ErrorCode.UNSUPPORTED, refusal(FeatureLevel.RACKS, request));
-            ClusterState state = state(FeatureLevel.ACCOUNTS);
+            ClusterState state = state(FeatureLevel.BASE);
             var decision = SecurityDecisions.alter(state, request);
-            assertEquals(FeatureLevel.ACCOUNTS, decision.records().getFirst().needs());
             Records.replay(state, decision);
             assertEquals(
                     Map.of(request.entity(), request.set()),
                     state.view().security().quotas());
         }
-        var known = SecurityDecisions.alter(state(FeatureLevel.RACKS), set(ANN, QuotaType.PRODUCER_BYTE_RATE));
-        assertEquals(FeatureLevel.SECURITY, known.records().getFirst().needs());
     }
 
     @Test

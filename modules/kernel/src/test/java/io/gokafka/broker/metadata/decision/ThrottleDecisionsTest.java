@@ -31,7 +31,7 @@ final class ThrottleDecisionsTest {
     private static final OptionalLong REMOVE = OptionalLong.of(AlterThrottle.REMOVE);
 
     private ClusterState state =
-            state(broker("a", 1), broker("b", 2), new ClusterRecord.LevelRaised(FeatureLevel.OPERATIONS));
+            state(broker("a", 1), broker("b", 2), new ClusterRecord.LevelRaised(FeatureLevel.BASE));
 
     private void alter(Optional<BrokerId> broker, OptionalLong send, OptionalLong receive) {
         Records.replay(state, ThrottleDecisions.alter(state, new AlterThrottle(broker, send, receive, false)));
@@ -83,13 +83,5 @@ final class ThrottleDecisionsTest {
     void anUnknownBrokerAndANegativeRateAreRefused() {
         assertEquals(ErrorCode.UNKNOWN_BROKER, refusal(Optional.of(id("x")), 100));
         assertEquals(ErrorCode.INVALID_CONFIG, refusal(A, -2));
-    }
-
-    @Test
-    void duringARollingUpgradeNothingIsThrottledAndOnlyRemovalsAreTaken() {
-        state = state(broker("a", 1), new ClusterRecord.LevelRaised(FeatureLevel.ACCOUNTS));
-        assertEquals(Throttles.NONE, inForce());
-        assertEquals(ErrorCode.UNSUPPORTED, refusal(A, 100));
-        alter(A, REMOVE, REMOVE);
     }
 }

@@ -8,17 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gokafka.api.config.Settings;
-import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.storage.LogSlice;
 import io.gokafka.api.storage.StorageContext;
 import io.gokafka.broker.fake.TestBatches;
-import io.gokafka.broker.metadata.decision.DelayRules;
 import io.gokafka.broker.partition.FetchWait;
 import io.gokafka.broker.partition.write.PartitionWorld;
-import io.gokafka.broker.state.FeatureLevel;
 import io.gokafka.broker.topic.LoweredDelay;
 import io.gokafka.storage.file.FileStorageProvider;
 import io.gokafka.tck.consensus.Await;
@@ -251,11 +248,6 @@ final class DeliveryDelayTest {
         Map<String, String> alone = Map.of("delivery.delay.ms", "1s");
         RequestException refused = assertThrows(RequestException.class, () -> world.configure(alone));
         assertTrue(refused.failure().message().contains("message.timestamp.type=LogAppendTime"));
-        assertEquals(
-                ErrorCode.UNSUPPORTED,
-                assertThrows(RequestException.class, () -> DelayRules.check(alone, FeatureLevel.SCHEMAS))
-                        .code());
-        DelayRules.check(alone, FeatureLevel.QUEUES);
     }
 
     @Test

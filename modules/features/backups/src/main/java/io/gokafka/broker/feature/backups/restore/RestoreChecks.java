@@ -243,7 +243,6 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
             throw invalid("the backup was created at feature level " + point.level() + ", but this cluster is at level "
                     + level + ": upgrade the brokers");
         }
-        cluster().kernel().metadata().requireUpgradedConsensus("restores");
         if (cluster().kernel().metadata().replica().lacksProposeAt()) {
             throw invalid(
                     "the cluster's consensus plugin cannot preserve offsets: restore into a cluster with consensus=jgroups-raft or builtin");

@@ -156,8 +156,7 @@ record CopiedSettings(
             TopicConfig.check(
                     name.equals(TopicSetting.DELIVERY_DELAY)
                             ? Map.of(name, value, "message.timestamp.type", "LogAppendTime")
-                            : Map.of(name, value),
-                    true);
+                            : Map.of(name, value));
             return true;
         } catch (RequestException e) {
             return false;

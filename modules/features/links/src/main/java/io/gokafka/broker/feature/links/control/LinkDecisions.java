@@ -313,9 +313,8 @@ final class LinkDecisions {
         if (configs.equals(topic.get().configs())) {
             return List.of();
         }
-        TopicConfig.check(configs, true);
-        DelayRules.check(configs, image.level());
+        TopicConfig.check(configs);
         TopicPlan.check(image, List.of(TopicPlan.Topic.of(topic.get()).with(configs)), usual);
-        return DelayRules.configure(topic.get(), configs, image.level(), usual, now);
+        return DelayRules.configure(topic.get(), configs, now);
     }
 }

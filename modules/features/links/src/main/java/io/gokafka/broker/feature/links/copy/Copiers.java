@@ -233,7 +233,6 @@ public final class Copiers implements PartitionCopies {
 
     @Override
     public void requireSupport() {
-        metadata.requireUpgradedConsensus("links");
         if (metadata.replica().lacksProposeAt()) {
             throw new RequestException(
                     ErrorCode.UNSUPPORTED, Stops.unsupported().message());
