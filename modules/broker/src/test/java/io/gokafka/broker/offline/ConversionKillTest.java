@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that converts gets SIGKILL, again and again, each time a little later. */
+/** Kills a converting process repeatedly, each time at a later step. */
 @Tag("ci")
 class ConversionKillTest {
     @TempDir

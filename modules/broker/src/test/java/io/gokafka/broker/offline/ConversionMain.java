@@ -5,11 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Converts, and stands still at a step until it is killed: a process of {@link ConversionKillTest}. */
+/** The process of {@link ConversionKillTest}. It converts, and blocks at a given step until it is killed. */
 final class ConversionMain {
     private ConversionMain() {}
 
-    /** Directory, storage, step. */
+    /** Arguments: directory, storage, step. */
     public static void main(String[] args) throws IOException {
         int step = Integer.parseInt(args[2]);
         AtomicInteger steps = new AtomicInteger();

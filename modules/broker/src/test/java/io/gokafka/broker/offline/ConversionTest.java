@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The data of a broker is the old or the new, whole, at every moment of a conversion. */
+/** At every moment of a conversion, the broker has either all of its old data or all of its new data. */
 @Tag("slow")
 class ConversionTest {
     private static final ConversionListener SILENT = World.at(() -> {});
@@ -222,7 +222,7 @@ class ConversionTest {
                 }));
     }
 
-    /** RocksDB's own threads may be at work meanwhile: files that come and go are of no one moment. */
+    /** Retries until no file changed during the copy, because RocksDB's background threads may still be running. */
     private static void copyAtOneMoment(Path from, Path to) {
         while (true) {
             try {

@@ -204,7 +204,7 @@ final class RecoveryTest {
         assertRecoveredAlone(a);
     }
 
-    /** The replica's state would pass over new entries up to the snapshot's index. */
+    /** Otherwise the replica's state machine would skip new entries up to the snapshot's index. */
     @Test
     void aReplicaThatWasBeingFilledContinuesAfterItsSnapshot() {
         Path a = survivorA("a", "file");
@@ -366,7 +366,7 @@ final class RecoveryTest {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Lets so many changes through to a storage, its logs, votes and snapshots, and refuses the next one. */
+    /** Allows a number of changes to a storage, its logs, votes and snapshots, and fails the next one. */
     private static <T> T cutShort(Class<T> kind, Object real, AtomicInteger left) {
         Set<Class<?>> parts = Set.of(ReplicaStore.class, PartitionLog.class, VoteStore.class, SnapshotStore.class);
         return kind.cast(Proxy.newProxyInstance(kind.getClassLoader(), new Class<?>[] {kind}, (_, method, values) -> {

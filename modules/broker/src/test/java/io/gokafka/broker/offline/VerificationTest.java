@@ -28,7 +28,7 @@ class VerificationTest {
     private static final LogId TORN = new LogId("torn-0");
     private static final LogId FLIPPED = new LogId("flipped-0");
 
-    /** Hears which logs were verified, and what was found in them. */
+    /** Records the verified logs and their findings. */
     private static final class Heard implements Verification.Listener {
         private final List<LogId> logs = new ArrayList<>();
         private final Map<LogId, Finding.Kind> found = new TreeMap<>();

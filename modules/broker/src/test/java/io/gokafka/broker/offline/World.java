@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** The data directory of a broker that does not run, with logs of all sorts. */
+/** A stopped broker's data directory, with several kinds of log. */
 final class World {
     static final BrokerId NODE = new BrokerId("node1");
     static final LogId EMPTY = new LogId("empty-0.00000000000000000000000000000001");
@@ -42,7 +42,7 @@ final class World {
     static final Settings SETTINGS =
             new Settings(Map.of("storage.rocksdb.memory", "16MiB", "storage.rocksdb.write-buffers", "4MiB"));
 
-    /** All that a replica has; what is durable is not compared. */
+    /** A replica's full contents, ignoring the durable index. */
     record Content(
             LogBounds bounds,
             List<TermStart> terms,
@@ -57,7 +57,7 @@ final class World {
         return Plugins.discover(List.of()).storageForTools(name);
     }
 
-    /** Makes the directory of a broker, with logs in a storage. */
+    /** Creates a broker's data directory and fills its storage. */
     static Path create(Path directory, String storage) {
         try (DataDirectory data = DataDirectory.open(directory, NODE)) {
             data.store(new Identity(
@@ -148,7 +148,7 @@ final class World {
         }
     }
 
-    /** Hears every call of a conversion as one. */
+    /** A listener that runs the same action for every event. */
     static ConversionListener at(Runnable each) {
         return new ConversionListener() {
             @Override
@@ -168,7 +168,7 @@ final class World {
         };
     }
 
-    /** Copies a directory as it is: what is left when the process that writes there is killed now. */
+    /** Copies a directory, which yields what a kill at this moment would leave. */
     static void copy(Path from, Path to) throws IOException {
         try (var tree = Files.walk(from)) {
             for (Path path : tree.toList()) {

@@ -72,7 +72,10 @@ public final class StoppedBroker implements AutoCloseable {
         return identity().storage();
     }
 
-    /** The name of the consensus plugin that wrote the data. Empty for older versions' data, which usually used the built-in engine. */
+    /**
+     * The name of the consensus plugin that wrote the data. Empty if the directory does not record it, which usually means the built-in
+     * engine.
+     */
     public Optional<String> consensus() {
         return ConsensusFile.read(path());
     }

@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
-/**
- * As {@link JournalCrashTest}, with each new log, each first vote and each replay of the journal made durable by a sync of the whole file
- * system.
- */
+/** Like {@link JournalCrashTest}, but new logs, first votes and journal replays are made durable by syncing the whole file system. */
 @Tag("long")
 class BulkCrashTest extends PowerLossContract {
     private volatile boolean isStarting;
@@ -54,13 +51,13 @@ class BulkCrashTest extends PowerLossContract {
         return new Settings(Map.of(FileSettings.JOURNAL.name(), "24KiB"));
     }
 
-    /** Without {@code @Test}, so left out: a compaction takes no such sync. */
+    /** Disabled by omitting {@code @Test}, because compaction uses no bulk sync. */
     @Override
     public void noStepOfACompactionIsOneToBeKilledAt() {}
 
     /**
-     * Stands for {@code syncfs}, which a faulty disk lacks. It syncs segments only while no log is open: the faulty disk tells a failed sync
-     * once, and Linux would tell a segment's own sync as well.
+     * Replaces {@code syncfs}, which the faulty disk lacks. It syncs segments only while no log is open, because the faulty disk reports a
+     * failed sync only once, whereas Linux would also report it to the segment's own fsync.
      */
     private final class EachFile implements FileSystemSync {
         private final Path root;

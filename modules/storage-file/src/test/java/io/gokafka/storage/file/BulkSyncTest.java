@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is served by a sync of the whole file system, and who syncs alone. */
+/** Which callers share a file system sync, and which fsync on their own. */
 class BulkSyncTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
@@ -55,7 +55,7 @@ class BulkSyncTest {
         }
     };
 
-    /** Returns when the change is done, or waits for a sync. */
+    /** Returns once the change is done or is waiting for a sync. */
     private Thread change(BulkSync syncs, String name) {
         Thread thread = Thread.ofPlatform().start(() -> {
             try {
@@ -116,7 +116,7 @@ class BulkSyncTest {
         assertEquals(List.of("a", "b", "sync", "sync"), events);
     }
 
-    /** The failed sync may have been told of what b wrote, and the next would succeed. */
+    /** The failed sync may have consumed the error for b's write, so the next one would succeed. */
     @Test
     void afterAFailureAllWriteAgainOnTheirOwn() throws InterruptedException {
         BulkSync syncs = new BulkSync(_ -> true, fileSystem);

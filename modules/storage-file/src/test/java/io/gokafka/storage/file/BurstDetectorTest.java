@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** When changes are many enough to share their syncs. */
+/** When changes are frequent enough to share their syncs. */
 class BurstDetectorTest {
     private long now;
     private final BurstDetector detector = new BurstDetector(3, () -> Instant.ofEpochMilli(now));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a start makes of what a crash has left. */
+/** Recovery from the files that a crash leaves. */
 class CrashRecoveryTest {
     @TempDir
     Path root;
@@ -64,7 +64,7 @@ class CrashRecoveryTest {
         }
     }
 
-    /** Closing takes several syncs, and this is done for every byte. */
+    /** Skips the close, which takes several fsyncs, because this runs for every byte. */
     private static void recoversWithoutClose(LogFiles cut, int entries, long size) throws IOException {
         ReplicaStore store = cut.open().open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
         assertEquals(entries, store.log().bounds().lastIndex());

@@ -6,7 +6,7 @@ import io.gokafka.tck.storage.PowerLossContract;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
-/** Segments and indexes so small that there are many, and no journal: every sync is one of the log's own files. */
+/** Uses tiny segments and indexes and no journal, so every sync goes to the log's own files. */
 @Tag("long")
 class CrashTest extends PowerLossContract {
     @Override

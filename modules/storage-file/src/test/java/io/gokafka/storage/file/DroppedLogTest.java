@@ -14,7 +14,7 @@ class DroppedLogTest {
     @TempDir
     private Path root;
 
-    /** Otherwise its next compaction would begin anew. */
+    /** Otherwise its next compaction would start from scratch. */
     @Test
     void itStillKnowsHowFarItWasCompacted() {
         LogFiles files = new LogFiles(root);

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Orders of events that the random lives of the power-loss contract hardly ever have. */
+/** Event orders that the power-loss contract's random runs rarely produce. */
 class DurableStepsTest {
     private final StorageProvider provider = new BulkCrashTest().provider();
 

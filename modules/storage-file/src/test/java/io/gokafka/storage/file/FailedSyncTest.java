@@ -29,12 +29,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kernel tells one sync alone that bytes did not reach the disk: whoever else relies on them has to learn it here. */
+/** The kernel reports a failed write to only one fsync, so the storage must pass the error on to everyone who relies on those bytes. */
 class FailedSyncTest {
     @TempDir
     Path root;
 
-    /** For the next thing that is done on the disk, and no other. */
+    /** Applies to the next disk operation only. */
     private final AtomicReference<Supplier<Faults>> next = new AtomicReference<>(FailedSyncTest::noFaults);
 
     private FaultyDisk disk;
@@ -75,7 +75,7 @@ class FailedSyncTest {
         return Faults.NONE;
     }
 
-    /** Or until it has ended. */
+    /** Also returns if the task ends. */
     private static void runUntilItWaits(Runnable task) {
         Thread thread = Thread.ofPlatform().start(task);
         while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {

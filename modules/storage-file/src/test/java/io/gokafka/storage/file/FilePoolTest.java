@@ -31,7 +31,7 @@ class FilePoolTest {
     private final List<PooledFile> first = new ArrayList<>();
     private final List<PooledFile> second = new ArrayList<>();
 
-    /** Two threads that look for a free place before they take it both find the last one, in some of the pools. */
+    /** In some of the pools, two threads that check for a free slot before taking it both see the last one. */
     @Test
     void filesThatAreOpenedAtTheSameTimeDoNotPassTheLimit() throws Exception {
         fillAllButOnePlace();
@@ -86,7 +86,7 @@ class FilePoolTest {
         }
     }
 
-    /** Each file at the same time as the other thread uses its own of the same pool. */
+    /** Uses each file at the same time as the other thread uses its file in the same pool. */
     private static boolean useEach(List<PooledFile> files, AtomicInteger arrivals) throws IOException {
         for (int i = 0; i < files.size(); i++) {
             arrivals.incrementAndGet();

@@ -6,7 +6,7 @@ import io.gokafka.tck.storage.StorageContract;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
-/** The contract, with an index entry for every second batch or so and few open files, and a journal that is full all the time. */
+/** The contract with an index entry about every second batch, few open files, and a journal that is constantly full. */
 @Tag("repeated")
 class FileStorageTest extends StorageContract {
     @Override

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that takes no more bytes gives back those that it has. */
+/** A full disk can still be read. */
 class FullDiskTest {
     @TempDir
     Path folder;

@@ -6,7 +6,10 @@ import io.gokafka.tck.storage.PowerLossContract;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
-/** As {@link CrashTest}, with a journal of which each file takes three syncs: what is in it is lost, settled and written over all the time. */
+/**
+ * Like {@link CrashTest}, with journal files that hold three syncs each, so their contents are constantly lost, checkpointed and
+ * overwritten.
+ */
 @Tag("ci")
 class JournalCrashTest extends PowerLossContract {
     @Override

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is read of a journal that has damage, whose file takes three frames of a page each. */
+/** Reads a corrupt journal whose file holds three one-page frames. */
 class JournalReaderTest {
     private static final int BATCH = Batches.of(1, "0").remaining();
     private static final int SECTOR = 512;
@@ -54,7 +54,7 @@ class JournalReaderTest {
         LogFiles.flipBit(JournalFiles.paths(files.root()).getFirst(), frame * JournalFrame.PAGE + at);
     }
 
-    /** Which batches are read. */
+    /** The batches that are read. */
     private List<Long> read() throws IOException {
         List<Long> batches = new ArrayList<>();
         damage = new JournalReader().read(files.root(), (_, _, position, _) -> batches.add(position / BATCH));

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the journal has when a segment has lost it, and when it lets go of it. */
+/** The journal restores what a segment has lost, and releases it once the segment is durable. */
 class JournalTest {
     private static final String JOURNAL = FileSettings.JOURNAL.name();
     private static final int MORE_STEPS_THAN_IT_TAKES = 40;
@@ -58,7 +58,7 @@ class JournalTest {
         files = new LogFiles(Files.createDirectory(root.resolve("data")));
     }
 
-    /** As a loss of power would: nothing of the segment had reached the disk. */
+    /** Simulates a power loss before any of the segment reached the disk. */
     private LogFiles withoutSegment(String name) throws IOException {
         LogFiles lost = files.copyTo(root.resolve(name));
         Files.write(lost.lastSegment(), new byte[0]);
@@ -95,7 +95,7 @@ class JournalTest {
             List<ReplicaStore> stores = logs.stream()
                     .map(log -> storage.open(log, LogConfig.DEFAULT))
                     .toList();
-            for (int index = 1; index <= 3; index++) { // 19 MB, more than a start gathers at once
+            for (int index = 1; index <= 3; index++) { // 19 MB, more than startup buffers at once
                 for (ReplicaStore store : stores) {
                     store.log().append(index, List.of(Batches.ofSize(1, 100_000)));
                     store.log().sync();
@@ -123,7 +123,7 @@ class JournalTest {
         }
     }
 
-    /** Three syncs, of which the power loss has left the journal alone, and that with a flipped bit. */
+    /** After three syncs, a power loss leaves only the journal, with one flipped bit. */
     private LogFiles withDamagedFrame(int frame) throws IOException {
         try (FileStorage storage = files.open(JOURNAL, "1MiB")) {
             ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
@@ -242,7 +242,7 @@ class JournalTest {
         try (Storage storage =
                 new FileStorageProvider(neverSettled).open(new StorageContext(files.root(), settings, files.clock()))) {
             ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.ONE_SEGMENT);
-            for (int i = 0; i < 6; i++) { // as many as there is room for
+            for (int i = 0; i < 6; i++) { // as many as fit
                 LogFiles.fill(store, 1, 1);
                 assertEquals(i + 1, store.log().sync());
             }
@@ -263,7 +263,7 @@ class JournalTest {
                 .open(new StorageContext(disk.root(), settings, files.clock()));
     }
 
-    /** Lets a process live until it is killed, then the power fails and what was not forced out is gone; returns what is found. */
+    /** Runs a process until it is killed, drops all unsynced data, and returns what is left. */
     private List<String> foundAfterPowerLoss(Steps steps, Consumer<Storage> life) throws IOException {
         files = new LogFiles(Files.createTempDirectory(root, "data"));
         Path undo = files.root().resolveSibling(files.root().getFileName() + "-undo");
@@ -271,7 +271,7 @@ class JournalTest {
         try (FaultyDisk disk = FaultyDisk.open(files.root(), options)) {
             life.accept(openOn(disk)); // which is not closed
         } catch (Killer.Killed _) {
-            // as is meant
+            // expected
         }
         PowerLoss.loseAll(undo);
         return found(files);
@@ -377,7 +377,7 @@ class JournalTest {
         }
     }
 
-    /** A segment that cannot be synced any more: the kernel may drop its pages, and only the journal has what was acknowledged. */
+    /** If a segment's fsync fails, the kernel may drop its pages, and only the journal has the acknowledged entries. */
     @Test
     void aLogThatFailedIsGivenBackWhatItsSegmentLost() throws IOException {
         Faults[] faults = {Faults.NONE};

@@ -56,7 +56,7 @@ class JournaledVoteTest {
         return store;
     }
 
-    /** Runs a process that is killed at its end. Then the power fails, and what was not forced out is gone. */
+    /** Runs a process, kills it, and drops all unsynced data. */
     private void liveUntilPowerLoss(Consumer<Storage> life) throws IOException {
         Path undo = Files.createTempDirectory(root, "undo").resolve("undo");
         FaultyDisk.Options options = FaultyDisk.Options.NONE.withJournal(undo).withFaults(() -> faults);

@@ -4,7 +4,7 @@ import io.gokafka.api.storage.StorageProvider;
 import io.gokafka.tck.storage.KillContract;
 import org.junit.jupiter.api.Tag;
 
-/** A process that writes is killed, again and again. */
+/** Repeatedly kills a writing process. */
 @Tag("repeated")
 @Tag("slow")
 class KillTest extends KillContract {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files of a storage with one log, which tests look at, damage and copy. */
+/** The files of a storage with one log, for tests to examine, corrupt and copy. */
 final class LogFiles {
     static final LogId LOG = new LogId("topic-0");
     static final LogConfig ONE_SEGMENT = LogConfig.DEFAULT;
@@ -36,7 +36,7 @@ final class LogFiles {
         return clock;
     }
 
-    /** Without a journal, unless it is asked for: what is looked at are the log's own files. */
+    /** Has no journal by default, because the tests examine the log's own files. */
     FileStorage open(String... settings) {
         Map<String, String> values = new TreeMap<>(Map.of(FileSettings.JOURNAL.name(), "0"));
         for (int i = 0; i < settings.length; i += 2) {
@@ -84,7 +84,7 @@ final class LogFiles {
         return contents;
     }
 
-    /** As after a crash: a copy of what is there now, the journal included. */
+    /** Copies the current files, including the journal, as a crash would leave them. */
     LogFiles copyTo(Path target) throws IOException {
         Files.createDirectories(target.resolve(LOG.value()));
         for (Path file : JournalFiles.paths(root)) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that lose bytes under a log that is open: told from a log that cuts itself. */
+/** Distinguishes files that lose bytes while the log is open from the log's own truncation. */
 class OpenLogDamageTest {
     private static final int ENTRIES = 40;
 

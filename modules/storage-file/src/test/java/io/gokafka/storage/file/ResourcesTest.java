@@ -162,7 +162,7 @@ class ResourcesTest {
         });
     }
 
-    /** Does something in this thread, which is interrupted again and again meanwhile. */
+    /** Runs an action while this thread is repeatedly interrupted. */
     private static void whileInterrupted(Runnable action) {
         Thread self = Thread.currentThread();
         AtomicBoolean done = new AtomicBoolean();
@@ -231,7 +231,7 @@ class ResourcesTest {
         }
     }
 
-    /** Compacts all that is sealed, while something happens that keeps the log from taking the result; returns how many files that leaves. */
+    /** Compacts all sealed segments while an event keeps the log from adopting the result. Returns the number of files left. */
     private int segmentsLeftBy(Consumer<ReplicaStore> event) throws IOException {
         FileStorage storage = files.open();
         ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.SMALL_SEGMENTS);

@@ -17,7 +17,7 @@ class SharedSyncTest {
     private final CountDownLatch firstMayEnd = new CountDownLatch(1);
     private final CountDownLatch firstHasBegun = new CountDownLatch(1);
 
-    /** The first is held up until the others wait for the second. */
+    /** Blocks the first sync until the other callers are waiting for the second. */
     private List<CompletableFuture<Void>> together(SharedSync sync, int others) throws InterruptedException {
         List<CompletableFuture<Void>> calls = new ArrayList<>(List.of(run(sync)));
         firstHasBegun.await();
@@ -62,7 +62,7 @@ class SharedSyncTest {
         assertEquals(2, syncs.get());
     }
 
-    /** The kernel tells of it once: a third sync would succeed. */
+    /** The kernel reports the error only once, so a third sync would succeed. */
     @Test
     void allWhoShareOneThatFailsAreTold() throws InterruptedException {
         SharedSync sync = new SharedSync(() -> {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts after a clean stop, the index files, and the small files beside the log. */
+/** Startup after a clean shutdown, the index files, and the small files next to the log. */
 class StartTest {
     @TempDir
     Path root;
@@ -46,7 +46,7 @@ class StartTest {
     void startAfterACleanStopReadsNoSegment() throws IOException {
         fillAndStop(100);
         for (Path segment : files.segments()) {
-            // Whoever reads a byte of a segment now fails.
+            // Any read of a segment now fails.
             LogFiles.zero(segment, 0, (int) Files.size(segment));
         }
         for (Path index : files.indexes().subList(0, files.indexes().size() - 1)) {
@@ -128,7 +128,7 @@ class StartTest {
         }
     }
 
-    /** Whoever has the old file open, or a crash in the middle, finds all of the old content. */
+    /** A reader with the old file open, or a crash in the middle, sees all of the old content. */
     @Test
     void snapshotAndVoteOfAnotherLengthAreReplacedAndNeverWrittenOver() throws IOException {
         try (FileStorage storage = files.open()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that cannot read what it holds, told from all else that ends a read. */
+/** Distinguishes an unreadable disk from other causes of a failed read. */
 class UnreadableDiskTest {
     private static final int ENTRIES = 40;
     private static final int ALL = Integer.MAX_VALUE;

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each kind of damage is found where it is, what a crash leaves is told from it, and nothing is changed. */
+/** Verification locates each kind of corruption, distinguishes it from crash leftovers, and changes nothing. */
 class VerificationTest {
-    /** Bytes of a batch with a record of one or two characters; segments of five. */
+    /** The size of a batch with one record of one or two characters. A segment holds five. */
     private static final int BATCH = Batches.of(1, "0").remaining();
 
     @TempDir
@@ -48,7 +48,7 @@ class VerificationTest {
         files = new LogFiles(Files.createDirectory(root.resolve("data")));
     }
 
-    /** Five sealed segments and a last one, closed in good order; a vote and a snapshot. */
+    /** Writes five sealed segments, an active one, a vote and a snapshot, and closes cleanly. */
     private void writeCleanly() {
         try (FileStorage storage = files.open("storage.file.index-interval", "64")) {
             ReplicaStore store = storage.open(LogFiles.LOG, LogFiles.SMALL_SEGMENTS);
@@ -59,7 +59,7 @@ class VerificationTest {
         }
     }
 
-    /** The same as a crash would leave it: nothing is known to be synced. */
+    /** The same data after a crash, so nothing is known to be synced. */
     private void writeAndCrash() throws IOException {
         try (FileStorage storage = files.open()) {
             LogFiles.fill(storage.open(LogFiles.LOG, LogFiles.SMALL_SEGMENTS), 1, 23);
@@ -67,7 +67,7 @@ class VerificationTest {
         }
     }
 
-    /** Verifies, and sees that nothing was changed. */
+    /** Verifies, and checks that nothing was changed. */
     private List<Finding> verify() throws IOException {
         Map<String, ByteBuffer> before = files.contents();
         InspectionRules.Verified verified = new InspectionRules.Verified();
@@ -270,7 +270,7 @@ class VerificationTest {
         Path index = files.indexes().get(1);
         byte[] frame = Files.readAllBytes(index);
         ByteBuffer content = ByteBuffer.wrap(frame).slice(12, frame.length - 12);
-        // The position of the last entry that it knows: a wrong one under a right checksum.
+        // Gives the last indexed entry a wrong position, under a valid checksum.
         int position = content.limit() - 2 * Long.BYTES;
         content.putLong(position, content.getLong(position) - 1);
         Files.write(index, Checksummed.frame(ByteBuffer.wrap(frame).getInt(0), content));

@@ -1,4 +1,4 @@
-/** Tests of the storage in segment files. */
+/** Tests of the {@code file} storage engine. */
 @NullMarked
 package io.gokafka.storage.file;
 

@@ -1,4 +1,4 @@
-/** Tests of the choice of a layout. */
+/** Tests of the provider. */
 @NullMarked
 package io.gokafka.storage.rocksdb;
 

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 
 /**
  * The names of quarantined logs. A quarantined log is an ordinary log that has been renamed, so the on-disk formats need no support for it.
- * Older versions treat it as an orphan.
  */
 public final class KeptLogs {
     private static final String ENDING = ".damaged";
@@ -26,7 +25,7 @@ public final class KeptLogs {
         }
     }
 
-    /** As {@link #nameOf}; throws {@link StorageException} for a name that is too long. */
+    /** Like {@link #nameOf}, but throws {@link StorageException} for a name that is too long. */
     public static LogId requireNameOf(LogId id) {
         return nameOf(id)
                 .orElseThrow(() -> new StorageException(

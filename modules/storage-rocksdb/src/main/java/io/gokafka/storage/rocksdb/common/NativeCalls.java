@@ -43,7 +43,7 @@ public final class NativeCalls {
                 threads,
                 10,
                 TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), // of callers who wait
+                new LinkedBlockingQueue<>(), // bounded by the number of blocked callers
                 Thread.ofPlatform().daemon().name(name, 0).factory());
         pool.allowCoreThreadTimeOut(true);
         return pool;

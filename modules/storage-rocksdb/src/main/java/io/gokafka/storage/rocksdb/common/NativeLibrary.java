@@ -24,9 +24,9 @@ public final class NativeLibrary {
     private NativeLibrary() {}
 
     /**
-     * Loads the library unless it is loaded. Safe for use by several threads.
+     * Loads the library once. Thread-safe.
      *
-     * @throws StorageException when the library is missing, or does not load on this platform
+     * @throws StorageException if the library is missing, or does not load on this platform
      */
     public static synchronized void load() {
         if (loaded) {

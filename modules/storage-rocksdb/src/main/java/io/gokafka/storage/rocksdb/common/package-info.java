@@ -1,4 +1,4 @@
-/** What both layouts need: the settings, and safe calls into RocksDB's native library. */
+/** The settings, and safe calls into RocksDB's native library, for both the shared log and the legacy reader. */
 @NullMarked
 package io.gokafka.storage.rocksdb.common;
 

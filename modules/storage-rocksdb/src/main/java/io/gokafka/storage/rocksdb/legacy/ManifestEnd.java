@@ -27,7 +27,7 @@ final class ManifestEnd implements RecordFile.Fragments {
     private long lastSequence;
     private long lastFamily;
 
-    /** Files from this number on were made later. */
+    /** Files with this number or a higher one were created later. */
     long nextFileNumber() {
         return nextFileNumber;
     }
@@ -37,7 +37,7 @@ final class ManifestEnd implements RecordFile.Fragments {
         return lastSequence;
     }
 
-    /** How many column families there were. */
+    /** The number of column families. */
     long families() {
         return lastFamily + 1;
     }

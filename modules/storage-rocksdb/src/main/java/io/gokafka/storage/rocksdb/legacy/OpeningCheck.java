@@ -125,7 +125,7 @@ final class OpeningCheck {
     private static boolean check(Path directory, RecordFile.Recycled inWal) {
         Path current = directory.resolve("CURRENT");
         if (!Files.isRegularFile(current)) {
-            return false; // RocksDB says what that means, as for a manifest that is missing
+            return false; // RocksDB reports this itself, like a missing manifest
         }
         try (Stream<Path> listed = Files.list(directory)) {
             List<Path> files = listed.toList();

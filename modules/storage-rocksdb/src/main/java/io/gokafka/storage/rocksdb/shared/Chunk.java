@@ -126,7 +126,7 @@ final class Chunk {
         return isRun;
     }
 
-    /** Bytes of the batches. */
+    /** The total size of the batches in bytes. */
     int bytes() {
         return bytes;
     }

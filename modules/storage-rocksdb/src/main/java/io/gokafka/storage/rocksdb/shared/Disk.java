@@ -144,7 +144,7 @@ final class Disk {
         }
     }
 
-    /** Bytes of a file; -1 when the file is missing. */
+    /** A file's size in bytes, or -1 if it is missing. */
     static long sizeOf(Path file) throws IOException {
         try {
             return Files.size(file);

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Collects numbers and byte strings in a buffer that grows. For one thread. */
+/** Writes numbers and byte strings to a growing buffer. Not thread-safe. */
 final class Encoder {
     private ByteBuffer buffer = ByteBuffer.allocate(256);
 
@@ -46,7 +46,7 @@ final class Encoder {
         items.forEach(item -> encode.accept(item, this));
     }
 
-    /** What was put so far; later puts do not change the result. */
+    /** The bytes written so far; later writes do not affect the result. */
     ByteBuffer written() {
         return buffer.slice(0, buffer.position());
     }

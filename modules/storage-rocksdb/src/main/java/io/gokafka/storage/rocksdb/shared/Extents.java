@@ -38,7 +38,7 @@ final class Extents {
         return count;
     }
 
-    /** Bytes of the whole sequence. */
+    /** The total size in bytes. */
     int size() {
         return start(count);
     }

@@ -29,7 +29,7 @@ record FrameHeader(FrameType type, long log, int length, int checksum, long sync
     private static final int LOG_AT = 16;
     private static final int SYNCED_AT = 24;
 
-    /** Bytes of the whole frame. */
+    /** The size of the frame in bytes, including its header. */
     long frameSize() {
         return SIZE + (long) length;
     }

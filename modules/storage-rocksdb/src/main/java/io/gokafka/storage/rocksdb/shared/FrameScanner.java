@@ -13,7 +13,7 @@ final class FrameScanner implements AutoCloseable {
     private static final int WINDOW_BYTES = 256 << 10;
     private static final int PAGE = 4096;
 
-    /** What comes next in a file. */
+    /** The next item in a file. */
     sealed interface Item {}
 
     /** A frame with valid checksums. Its body may be used only until the next item is read. */

@@ -21,7 +21,7 @@ final class GatherPolicy {
     /** The copy of a larger batch saves less, so its bytes count this many times against the budget. */
     private static final int WEIGHT_OF_LARGER_BATCHES = 3;
 
-    /** What one log has in a file. */
+    /** One log's share of a file. */
     private record Share(long bytes, long rows) {
         Share plus(Share other) {
             return new Share(bytes + other.bytes, rows + other.rows);

@@ -28,10 +28,10 @@ import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 
 /**
- * The index as a RocksDB database with the {@link IndexKeys}. Each method throws {@link CorruptLogException} when the database is damaged, and
- * {@link StorageException} when the database is closed or has failed otherwise.
+ * The index as a RocksDB database with the {@link IndexKeys}. Each method throws {@link CorruptLogException} if the database is corrupt,
+ * and {@link StorageException} if it is closed or has otherwise failed.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class IndexDatabase implements AutoCloseable {
     private interface Use<T> {

@@ -9,9 +9,9 @@ import java.util.Set;
 /** Everything that the index stores about one complete file. */
 record IndexedFile(int file, long length, List<Chunk> chunks) {
     /**
-     * What a scan has found.
+     * The result of a scan.
      *
-     * @param isReadable false when the file is missing, or the disk could not read a part of the file
+     * @param isReadable false if the file is missing, or the disk could not read part of it
      */
     record Scan(IndexedFile found, boolean isReadable) {}
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param number identifies the log in frames and in the index; survives a rename and is never reused
  * @param vote the most recently stored vote
  * @param snapshot the frame that holds the log's latest snapshot
- * @param damage why the log cannot be opened, if replay found that it lost a frame; never cleared
+ * @param damage why the log cannot be opened, if replay found that it lost a frame or a conversion found it corrupt; never cleared
  */
 record LogImage(
         long number, LogId id, LogLayout layout, Vote vote, Optional<FramePlace> snapshot, Optional<String> damage) {

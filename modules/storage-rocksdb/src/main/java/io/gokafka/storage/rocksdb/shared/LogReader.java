@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Finds and reads the entries of one log. Safe for use by several threads. */
+/** Finds and reads the entries of one log. Thread-safe. */
 final class LogReader {
     /** A read that spans at least this many extents means that the reader is lagging. */
     private static final int FAR_BEHIND_EXTENTS = 128;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 
-/** Reads each entry of a damaged log that the index or the replay has found. For one thread, and one use. */
+/** Reads every entry of a corrupt log that the index or the replay has found. Single use, and not thread-safe. */
 final class LogSalvage {
     private final Places places;
     private final LogImage log;
@@ -38,7 +38,7 @@ final class LogSalvage {
         log.layout().sealed().forEach(segment -> read(segment.number(), segment.nextIndex()));
         if (log.damage().isEmpty()) {
             read(active.number(), active.nextIndex());
-        } else { // the layout ends at the lost frame, but the entries go on
+        } else { // the layout ends at the lost frame, but the entries continue
             segments().tailSet(active.number()).forEach(segment -> read(segment, Long.MAX_VALUE));
         }
         skipTo(active.nextIndex());

@@ -10,7 +10,9 @@ import io.gokafka.api.storage.VerifyListener;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Reads all entries of a log, and compares each batch with its checksum, with the index and with the log's terms. For one thread, and one use. */
+/**
+ * Reads all entries of a log, and checks each batch against its checksum, the index and the log's terms. Single use, and not thread-safe.
+ */
 final class LogVerification {
     private final LogImage log;
     private final LogReader reader;

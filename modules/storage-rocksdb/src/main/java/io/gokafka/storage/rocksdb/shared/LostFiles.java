@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class LostFiles {
     private LostFiles() {}
 
-    /** What is wrong with each such log, by the log's number. */
+    /** A description of each affected log's problem, by log number. */
     static Map<Long, String> find(Places places, List<LogImage> logs) throws IOException {
         Map<Long, String> damage = new HashMap<>();
         LogFolder folder = places.files().folder();

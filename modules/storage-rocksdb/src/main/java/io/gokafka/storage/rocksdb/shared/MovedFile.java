@@ -9,7 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A new file of moved entries. The file has a temporary name until it is published, and {@link #close} deletes an unpublished file. For one thread. */
+/**
+ * A new file of moved entries. It has a temporary name until it is published, and {@link #close} deletes an unpublished file. Not
+ * thread-safe.
+ */
 final class MovedFile implements AutoCloseable {
 
     private final SharedFiles files;

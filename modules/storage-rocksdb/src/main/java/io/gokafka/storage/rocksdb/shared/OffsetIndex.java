@@ -282,7 +282,7 @@ final class OffsetIndex implements AutoCloseable {
     }
 
     /**
-     * As {@link IndexDatabase#chunks}, but waits only until the first chunk's file is indexed.
+     * Like {@link IndexDatabase#chunks}, but waits only until the first chunk's file is indexed.
      *
      * @throws NotIndexedException see {@link IndexWaits}
      */

@@ -20,7 +20,7 @@ final class PageCache {
     private static final int WILL_NEED = 3;
     private static final Optional<Calls> CALLS = link();
 
-    /** Bytes of a file. */
+    /** A file's size in bytes. */
     record Range(long position, long length) {}
 
     private record Calls(MethodHandle open, MethodHandle advise, MethodHandle close) {}

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Chooses the next rewrite, for space, erasure or sorting, and tells the operator when rewrites cannot do their job. For one thread. */
+/** Chooses the next rewrite, for space, erasure or sorting, and warns the operator when rewrites cannot do their job. Not thread-safe. */
 final class RewritePlanner {
     private static final System.Logger LOG = System.getLogger(RewritePlanner.class.getName());
 

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The folder in which an inspection keeps its own index. */
+/** The directory in which an inspection keeps its own index. */
 final class ScratchFolder {
     private static final String PREFIX = "gokafka-index";
 
     private ScratchFolder() {}
 
-    /** Creates the folder among the temporary files, or else beside the storage's directory. The caller deletes the folder. */
+    /** Creates the directory in the system's temporary directory, or else next to the storage directory. The caller deletes it. */
     static Path create(Path storage) throws IOException {
         try {
             return Files.createTempDirectory(PREFIX);

@@ -26,7 +26,7 @@ final class SharedBlocks {
 
     private static final int MAX_BLOCKS = 8192;
 
-    /** What the disk should read. */
+    /** The range to read from disk. */
     enum Need {
         OWN_BYTES,
         WHOLE_BLOCK,

@@ -21,9 +21,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The files that may be read. A reader <em>pins</em> its files. A <em>retired</em> file takes no new pins, and is deleted after its last pin.
+ * The readable files. A reader <em>pins</em> its files. A <em>retired</em> file accepts no new pins, and is deleted when its last pin is
+ * released.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class SharedFiles implements AutoCloseable {
     private final LogFolder folder;
@@ -143,9 +144,9 @@ final class SharedFiles implements AutoCloseable {
     }
 
     /**
-     * Fills the remaining bytes of a buffer from a pinned file; the buffer's position stays.
+     * Fills a buffer from a pinned file, without moving its position.
      *
-     * @throws CorruptLogException when the file is missing or short, or the disk cannot read the bytes
+     * @throws CorruptLogException if the file is missing or too short, or the disk cannot read the bytes
      */
     void read(int file, long position, ByteBuffer into) {
         try {
@@ -161,9 +162,9 @@ final class SharedFiles implements AutoCloseable {
     }
 
     /**
-     * Sends bytes of a pinned file without a copy. Returns how many bytes the target took.
+     * Sends part of a pinned file with zero copy, and returns the number of bytes that the target accepted.
      *
-     * @throws IOException when the target fails
+     * @throws IOException if the target fails
      */
     long transfer(int file, long position, int count, WritableByteChannel target) throws IOException {
         try {

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the live chunks of a file for a {@link FileCheck}. For one thread. */
+/** Finds the live chunks of a file for a {@link FileCheck}. Not thread-safe. */
 record SharedScrub(Places places, Logs logs) implements StorageScrub {
     private static final int MOVED_CHUNKS_AT_ONCE = 1024;
 

@@ -60,10 +60,10 @@ public final class SharedStorage implements Storage {
     }
 
     /**
-     * Opens the storage in a directory, or creates the storage there.
+     * Opens or creates the storage in a directory.
      *
-     * @param writesThrough whether each append goes to the operating system at once
-     * @throws CorruptLogException when damage may have touched any log
+     * @param writesThrough whether each append reaches the operating system immediately
+     * @throws CorruptLogException if corruption could affect any of the logs
      */
     public static Storage open(StorageContext context, RocksSettings settings, boolean writesThrough) {
         return new SharedStorage(options(context, settings, writesThrough, true));

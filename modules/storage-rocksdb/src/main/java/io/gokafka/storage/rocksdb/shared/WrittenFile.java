@@ -69,7 +69,7 @@ final class WrittenFile implements Closeable {
         }
     }
 
-    /** Writes the remaining bytes; the buffer's position stays. For one thread at a time. */
+    /** Writes the remaining bytes without moving the buffer's position. Calls must not overlap. */
     void write(ByteBuffer bytes, long position) throws IOException {
         write(() -> Disk.write(openForWrites(), bytes, position));
     }

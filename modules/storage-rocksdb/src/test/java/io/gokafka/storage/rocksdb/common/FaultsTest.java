@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Which of RocksDB's errors are damage, of what its own messages say. */
+/** Classifies RocksDB's errors by their real messages. */
 class FaultsTest {
     private static RocksDBException error(Status.Code code, String message) {
         return new RocksDBException(message, new Status(code, Status.SubCode.None, message));
@@ -47,7 +47,7 @@ class FaultsTest {
         assertInstanceOf(IOException.class, fault.getCause());
     }
 
-    /** RocksDB calls its files corrupt when it cannot look at them. */
+    /** RocksDB reports corruption when it cannot open its files. */
     @Test
     void wantOfFilesIsNoDamageWhateverItIsCalled() {
         String message =

@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Calls that last hold up no virtual threads but their own. */
+/** Slow calls do not block other virtual threads. */
 class NativeCallsTest {
     private final List<Thread> callers = new ArrayList<>();
     private final AtomicInteger calling = new AtomicInteger();
     private volatile boolean slow = true;
 
-    /** As native code does, it keeps its carrier. */
+    /** Pins its carrier, as native code does. */
     private boolean lastWhileSlow() {
         calling.incrementAndGet();
         while (slow) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class NativeLibraryTest {
-    /** It has some 17 MB, and each opening of a database asks for it. */
+    /** The library is about 17 MB, and is requested whenever a database is opened. */
     @Test
     void itIsUnpackedOnceInTheLifeOfAProcess() throws IOException {
         NativeLibrary.load();

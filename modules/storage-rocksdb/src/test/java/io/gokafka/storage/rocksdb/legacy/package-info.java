@@ -1,4 +1,4 @@
-/** Tests of the storage in RocksDB. */
+/** Tests of reading and converting the legacy layout. */
 @NullMarked
 package io.gokafka.storage.rocksdb.legacy;
 

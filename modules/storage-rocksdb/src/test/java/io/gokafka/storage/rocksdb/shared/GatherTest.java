@@ -103,7 +103,7 @@ class GatherTest {
         }
     }
 
-    /** Indexing the files of a crash looks for gathered copies, and so may be the first to meet the damage. */
+    /** Indexing files after a crash looks for gathered copies, so it may be the first to hit the corruption. */
     @ParameterizedTest
     @ValueSource(ints = {79, 82, 85}) // the last keys of the quiet logs lie about there
     void aFlippedBitInAnIndexThatLacksFilesFailsNoStart(int percent, @TempDir Path earlierIndex) throws IOException {
@@ -213,7 +213,7 @@ class GatherTest {
         assertTrue(step > 10, step + " steps");
     }
 
-    /** Returns whether the killer has struck. */
+    /** Returns whether the process was killed. */
     private static boolean gatherUntil(Killer killer, Path data, Path journal) throws IOException {
         AtomicReference<Killer> armed = new AtomicReference<>(new Killer(Integer.MAX_VALUE));
         FaultyDisk.Options options = FaultyDisk.Options.NONE
@@ -228,7 +228,7 @@ class GatherTest {
                 world.reclaim();
                 world.delete("busy");
                 world.reclaim();
-                killer.next(); // a background step may have swallowed the strike
+                killer.next(); // a background step may have swallowed the kill
                 return false;
             } catch (Killer.Killed | StorageException _) {
                 assertThrows(Killer.Killed.class, killer::next);
@@ -249,7 +249,7 @@ class GatherTest {
         assertEquals(0, quietLogs(5_000, 500_000));
     }
 
-    /** Of ten logs with batches of one size, and ten logs with batches of another size. */
+    /** Counts the quiet logs among ten with small batches and ten with large ones. */
     private static int quietLogs(int small, int large) {
         List<ChunkSummary> chunks = IntStream.range(0, 20)
                 .mapToObj(log -> new ChunkSummary(log, log, 1, 2, log < 10 ? small : large))

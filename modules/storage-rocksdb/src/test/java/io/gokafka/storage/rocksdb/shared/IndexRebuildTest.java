@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads beside a rebuild that the test advances file by file. */
+/** Reads during a rebuild that the test advances file by file. */
 final class IndexRebuildTest {
     private static final int RECORDS = 400;
 
@@ -51,7 +51,7 @@ final class IndexRebuildTest {
             reader = new LogReader(checkpoint.logs()::getFirst, places);
         }
 
-        /** Whether a record is found; what is found must be right. */
+        /** Whether a record is found. If it is, it must be correct. */
         boolean serves(long offset) {
             try (LogSlice slice = IndexWaits.refuse(() -> reader.read(offset, RECORDS, 1))) {
                 assertEquals(

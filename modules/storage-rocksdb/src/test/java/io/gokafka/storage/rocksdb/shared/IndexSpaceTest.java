@@ -87,7 +87,7 @@ final class IndexSpaceTest {
         }
     }
 
-    /** RocksDB does its own I/O. A cut of power leaves the old tables, the new tables, or both. */
+    /** RocksDB does its own I/O. A power loss leaves the old tables, the new tables, or both. */
     @Test
     void aPurgeThatLosesItsPowerLosesNoRecordAndIsRepeated(@TempDir Path earlier) throws IOException {
         Path index = new StorageDirectory(directory).index();

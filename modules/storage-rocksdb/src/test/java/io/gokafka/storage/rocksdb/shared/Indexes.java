@@ -7,7 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** What may happen to the directory of an index. */
+/** Operations on an index directory. */
 final class Indexes {
     private Indexes() {}
 
@@ -19,7 +19,7 @@ final class Indexes {
         }
     }
 
-    /** Copies a storage as a kill would leave it. RocksDB may be merging tables meanwhile, which leaves a copy of the index that is damaged. */
+    /** Copies a storage as a kill would leave it. A concurrent RocksDB compaction may leave the copied index corrupt. */
     static void copyStorage(Path from, Path to) throws IOException {
         Files.createDirectories(to);
         for (Path file : Disk.list(from)) {

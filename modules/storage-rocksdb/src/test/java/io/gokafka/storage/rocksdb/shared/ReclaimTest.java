@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Space comes back. */
+/** Reclaiming the space of deleted entries. */
 @Tag("ci")
 class ReclaimTest {
     @TempDir

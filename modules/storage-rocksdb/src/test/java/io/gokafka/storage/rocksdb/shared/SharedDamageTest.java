@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damage costs the logs that it touches, and no others. */
+/** Corruption affects only the logs whose bytes it hits. */
 @Tag("slow")
 class SharedDamageTest {
     /** From the start of a frame with one batch to the record's value. */
@@ -65,7 +65,7 @@ class SharedDamageTest {
         }
     }
 
-    /** The indexes of the first hundred entries that a salvage does not give. */
+    /** The indexes among the first hundred that a salvage does not return. */
     private List<Long> lost(String name) {
         try (StorageInspection inspection =
                 new RocksStorageProvider().inspectToSalvage(world.context()).orElseThrow()) {

@@ -6,7 +6,7 @@ import io.gokafka.storage.rocksdb.RocksStorageProvider;
 import io.gokafka.tck.storage.KillContract;
 import org.junit.jupiter.api.Tag;
 
-/** A process that writes small files is killed, again and again, while its own threads write checkpoints and the index. */
+/** Repeatedly kills a process that writes small files while its background threads write checkpoints and the index. */
 @Tag("repeated")
 class SharedKillTest extends KillContract {
     @Override

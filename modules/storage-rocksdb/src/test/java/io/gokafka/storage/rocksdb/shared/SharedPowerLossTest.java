@@ -33,7 +33,7 @@ class SharedPowerLossTest extends PowerLossContract {
         return SteppedProvider.settings("2KiB");
     }
 
-    /** RocksDB would go on merging tables while the loss of power lists the files. */
+    /** Otherwise RocksDB would keep compacting while the simulated power loss lists the files. */
     @Override
     @AfterEach
     protected void processHasEnded() {

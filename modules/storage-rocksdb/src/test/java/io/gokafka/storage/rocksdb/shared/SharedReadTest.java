@@ -24,12 +24,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How entries leave their files. */
+/** Reading and sending entries from their files. */
 class SharedReadTest {
     @TempDir
     Path directory;
 
-    /** Takes few bytes at a time, as a socket with a full buffer. */
+    /** Accepts few bytes at a time, like a socket with a full buffer. */
     private record Slow(ByteArrayOutputStream taken, Random random) implements WritableByteChannel {
         @Override
         public int write(ByteBuffer bytes) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
-/** The contract, as a broker has the storage: nearly all entries are in the last file. */
+/** The contract with a broker's default settings, so nearly all entries are in the last file. */
 @Tag("ci")
 @Tag("repeated")
 class SharedStorageTest extends StorageContract {

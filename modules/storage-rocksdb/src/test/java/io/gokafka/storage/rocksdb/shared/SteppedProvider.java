@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The shared log without threads of its own, so that a seed decides everything. Space is freed after each change that leaves dead bytes. Opening a
- * storage ends the storage before, as the end of a process would.
+ * The shared log without background threads, so that a seed determines everything. Space is freed after each change that leaves dead bytes.
+ * Opening a storage abandons the previous one, as if its process had died.
  */
 final class SteppedProvider implements StorageProvider {
     static final Supplier<DirectWrites> NEVER_DIRECT = () -> new DirectWrites(0, () -> false);

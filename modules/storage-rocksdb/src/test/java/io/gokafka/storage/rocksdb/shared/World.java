@@ -38,7 +38,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A storage with small files and without threads, and logs whose records say which log and offset they belong to. For one thread. */
+/** A storage with small files and no threads, whose records contain their log and offset. Not thread-safe. */
 final class World implements AutoCloseable {
     static final LogConfig SEGMENTS = new LogConfig(8 << 10, Duration.ofDays(7));
     static final int VALUE_BYTES = 300;
@@ -179,7 +179,7 @@ final class World implements AutoCloseable {
         }
     }
 
-    /** As SIGKILL. */
+    /** Simulates SIGKILL. */
     void kill() {
         storage.engine().abandon();
         isKilled = true;
@@ -191,7 +191,7 @@ final class World implements AutoCloseable {
         isKilled = false;
     }
 
-    /** What {@code storage verify} calls damaged, by log; shared files have the empty name. The storage is not open. */
+    /** The corruption that {@code storage verify} reports, by log, with the empty name for shared files. The storage must be closed. */
     Map<String, List<Finding>> verify() {
         Map<String, List<Finding>> damage = new TreeMap<>();
         try (StorageInspection inspection =

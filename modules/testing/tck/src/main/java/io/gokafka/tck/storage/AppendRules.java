@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Appending, the bounds, and what makes entries durable. */
+/** Rules for appends, bounds and durability. */
 public interface AppendRules extends HasStorage {
     @Test
     default void newLogIsEmptyAndBeginsAtIndexOneAndOffsetZero() {
@@ -156,7 +156,7 @@ public interface AppendRules extends HasStorage {
         assertEquals(13, world().log().sync());
     }
 
-    /** A storage that shares no syncs is synced in the usual way. */
+    /** A storage without shared syncs falls back to an ordinary sync. */
     @Test
     default void aSharedSyncMakesDurableWhatWasAppendedBeforeItBegan() {
         PartitionLog log = world().log();

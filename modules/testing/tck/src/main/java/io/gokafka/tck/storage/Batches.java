@@ -15,9 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Makes batches as a consensus hands them to a log, and takes apart what a log returns. */
+/** Builds batches as a consensus plugin appends them, and decodes what a log returns. */
 public final class Batches {
-    /** The timestamp of records that were given none, milliseconds since 1970. */
+    /** The default timestamp of records, in epoch milliseconds. */
     public static final long TIME = 1_700_000_000_000L;
 
     private static final short EPOCH = 0;
@@ -27,12 +27,12 @@ public final class Batches {
 
     private Batches() {}
 
-    /** A batch of a term with one record a text. */
+    /** A batch with one record for each value. */
     public static ByteBuffer of(long term, String... values) {
         return at(TIME, term, values);
     }
 
-    /** A batch of a term whose records have a timestamp. */
+    /** A batch whose records have the given timestamp. */
     public static ByteBuffer at(long timestamp, long term, String... values) {
         RecordBatchBuilder builder = new RecordBatchBuilder(128);
         for (String value : values) {
@@ -41,19 +41,19 @@ public final class Batches {
         return assigned(builder.build(), term);
     }
 
-    /** A batch of a term with one record that has so many bytes. */
+    /** A batch with one record whose value has the given size in bytes. */
     public static ByteBuffer ofSize(long term, int valueSize) {
         byte[] value = new byte[valueSize];
         Arrays.fill(value, (byte) 'x');
         return assigned(RecordBatchBuilder.single(TIME, null, value, List.of()), term);
     }
 
-    /** A leader's first entry in a term: it takes no offset. */
+    /** A leader's first entry in a term, which takes no offset. */
     public static ByteBuffer control(long timestamp, long term) {
         return assigned(new ControlBatch(ControlBatch.Type.LEADER_CHANGE, new byte[0]).toBatch(timestamp), term);
     }
 
-    /** A batch that a producer has written in a transaction. */
+    /** A batch in a producer's transaction. */
     public static ByteBuffer transactional(long term, long producer, String... values) {
         RecordBatchBuilder builder =
                 new RecordBatchBuilder(128).producer(producer, EPOCH, 0).transactional();
@@ -68,12 +68,12 @@ public final class Batches {
         return assigned(new TransactionMarker(producer, EPOCH, commits, 1, 1).toBatch(TIME), term);
     }
 
-    /** What compaction leaves of so many entries of a term, which took so many offsets. */
+    /** The hole that replaces compacted entries of one term. */
     public static ByteBuffer hole(long term, long entries, long offsets) {
         return assigned(Hole.of(entries, 0, offsets, term), term);
     }
 
-    /** A batch with one record that takes the offsets of another, as when the other records were left out. */
+    /** A batch with one record that spans the offsets of another batch, as if compaction had removed the other records. */
     public static ByteBuffer spanning(RecordBatch other, String value) {
         ByteBuffer batch = at(other.maxTimestamp(), other.leaderEpoch(), value);
         batch.putLong(0, other.baseOffset());
@@ -88,7 +88,7 @@ public final class Batches {
         return batch.buffer();
     }
 
-    /** The values of all records of a slice, as text; each batch is verified; the slice is closed. */
+    /** Verifies each batch of a slice, closes the slice, and returns the record values as text. */
     public static List<String> values(LogSlice slice) {
         List<String> values = new ArrayList<>();
         for (RecordBatch batch : in(slice)) {
@@ -99,7 +99,7 @@ public final class Batches {
         return values;
     }
 
-    /** The batches of a slice, each verified; the slice is closed. */
+    /** Verifies and returns the batches of a slice, and closes the slice. */
     public static List<RecordBatch> in(LogSlice slice) {
         try (slice) {
             List<RecordBatch> batches = new ArrayList<>();

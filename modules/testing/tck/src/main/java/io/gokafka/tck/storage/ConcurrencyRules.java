@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** One writer, one that syncs, many readers. */
+/** Rules for one writer, one syncing thread and many readers running concurrently. */
 public interface ConcurrencyRules extends HasStorage {
-    /** Entries that the writer of a test appends. */
+    /** The number of entries that a test's writer appends. */
     int ENTRIES = 1000;
 
     @Test
@@ -119,7 +119,7 @@ public interface ConcurrencyRules extends HasStorage {
         }
     }
 
-    /** A batch's text is the term that wrote it, from index 21 on; offsets and terms never go back within a slice. */
+    /** From index 21 on, a batch's text is its term. Offsets and terms never decrease within a slice. */
     private static void readUntil(AtomicBoolean done, PartitionLog log) {
         while (!done.get()) {
             LogBounds bounds = log.bounds();
@@ -163,7 +163,7 @@ public interface ConcurrencyRules extends HasStorage {
         }
     }
 
-    /** What is read begins where it was asked to; or the offset is not there any more, and that is said. */
+    /** A read either starts at the requested offset or reports that the offset is out of range. */
     private static void readFromTheStartUntil(AtomicBoolean done, PartitionLog log) {
         while (!done.get()) {
             LogBounds bounds = log.bounds();

@@ -8,7 +8,7 @@ import io.gokafka.api.storage.LogSlice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Dropping the beginning of a log, and letting it begin elsewhere. */
+/** Rules for dropping a log's prefix and for resetting a log. */
 public interface DropRules extends HasStorage {
     @Test
     default void droppedEntriesAreGone() {

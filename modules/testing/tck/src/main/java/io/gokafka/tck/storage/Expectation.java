@@ -4,25 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a store has, as far as that can be known while processes end in the middle of their work; and how it came to that. */
+/** The possible contents of a store whose process may die in the middle of an operation, and the operations that led to them. */
 final class Expectation {
     private final List<String> history = new ArrayList<>();
     private Replica before = Replica.NEW;
     private Replica after = Replica.NEW;
     private String operation = "the start";
 
-    /** What is there, when no operation is running. */
+    /** The contents while no operation is running. */
     Replica now() {
         return before;
     }
 
-    /** An operation may have been begun, or done. */
+    /** Records an operation that may have started or completed. */
     void begin(Operation begun) {
         operation = begun.name();
         after = begun.after();
     }
 
-    /** The operation that was begun last was done. */
+    /** Records that the last operation completed. */
     void done() {
         history.add(operation);
         before = after;
@@ -32,15 +32,15 @@ final class Expectation {
         history.add(event);
     }
 
-    /** The process ended. */
+    /** Records that the process ended. */
     void ended() {
         history.add("the end, at " + operation);
     }
 
     /**
-     * A start has found something, which has to be what was there before or after the last operation; from now on it is durable.
+     * Adopts what a startup has found as durable. It must be the state before or after the last operation.
      *
-     * @throws AssertionError when it is neither
+     * @throws AssertionError if it is neither
      */
     void settle(Replica found) {
         Optional<String> differs = before.differsFrom(found);

@@ -1,7 +1,7 @@
 package io.gokafka.tck.storage;
 
-/** A set of rules that are shown on a storage. */
+/** A set of rules that are tested against a storage. */
 public interface HasStorage {
-    /** The world of the running test. */
+    /** The running test's fixture. */
     StorageFixture world();
 }

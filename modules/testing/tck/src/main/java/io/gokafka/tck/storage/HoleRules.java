@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Entries that stand for several: every storage takes them, whether it compacts or not. */
+/** Rules for holes, which every storage must accept even if it does not compact. */
 public interface HoleRules extends HasStorage {
-    /** No limit of bytes. */
+    /** No byte limit. */
     int UNLIMITED = Integer.MAX_VALUE;
 
     /** Index 1: a. Indexes 2 to 6, offsets 1 to 8: a hole. Index 7: no offset. Index 8, offset 9: b. All but the first in term 2. */
@@ -111,7 +111,7 @@ public interface HoleRules extends HasStorage {
 
     @Test
     default void truncatingWithinTheHoleThatTheLogBeginsWithEmptiesIt() {
-        world().append(Batches.hole(1, 1, 1), Batches.hole(1, 5, 5)); // in one piece
+        world().append(Batches.hole(1, 1, 1), Batches.hole(1, 5, 5)); // within one segment
         world().log().dropPrefix(4);
         world().log().truncateSuffix(5);
         for (int round = 0; round < 2; round++) {
@@ -146,7 +146,7 @@ public interface HoleRules extends HasStorage {
         }
     }
 
-    /** Read as a client does. */
+    /** Reads as a client does. */
     private List<String> values() {
         return NoOffsetRules.valuesOf(world().log());
     }

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 
-/** What a storage in memory has of each replica, whether it is open or not. */
+/** The in-memory state of all replicas, whether or not they are open. */
 final class InMemoryDisk {
-    /** One replica's. */
+    /** One replica's state. */
     static final class Replica {
         final InMemoryEntries entries;
         volatile Vote vote;

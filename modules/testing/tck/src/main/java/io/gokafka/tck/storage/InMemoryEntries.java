@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 
-/** The entries of a log, as plainly as can be: the model that other storages are compared with. Not thread-safe. */
+/** A log's entries in a plain list, as the model that other storages are compared with. Not thread-safe. */
 final class InMemoryEntries {
     /**
      * An entry with its bytes.
      *
-     * @param firstOfPiece whether a piece of the log begins with it
+     * @param firstOfPiece whether it starts a segment
      */
     record Entry(EntryPosition position, byte[] bytes, boolean firstOfPiece) {
         static Entry of(long index, RecordBatch batch, boolean firstOfPiece) {
@@ -38,7 +38,7 @@ final class InMemoryEntries {
     private long startOffset;
     private long previousTerm;
     private long durableIndex;
-    /** Bytes of the last piece. */
+    /** The size of the active segment in bytes. */
     private long activeSize;
 
     private long compactedIndex;
@@ -58,26 +58,26 @@ final class InMemoryEntries {
         this.compactedIndex = other.compactedIndex;
     }
 
-    /** What a crash leaves: all up to an index. */
+    /** A copy of the entries up to an index, as a crash leaves them. */
     InMemoryEntries copyUpTo(long index) {
         InMemoryEntries copy = new InMemoryEntries(this);
         copy.truncate(index + 1);
         return copy;
     }
 
-    /** Place of the entry in {@link #all} that has an index; empty when that is not there. */
+    /** The position in {@link #all} of the entry with an index; empty if there is none. */
     OptionalInt placeOf(long index) {
         return index < firstIndex || index > lastIndex()
                 ? OptionalInt.empty()
                 : OptionalInt.of(firstPlace(at -> at.lastIndex() >= index));
     }
 
-    /** Place of the first entry that ends after an offset; the number of entries when there is none. */
+    /** The position of the first entry that ends after an offset, or the number of entries if there is none. */
     int placeOfOffset(long offset) {
         return firstPlace(at -> at.nextOffset() > offset);
     }
 
-    /** Of what holds for one entry and all that follow. */
+    /** The position of the first entry that satisfies a monotonic predicate. */
     private int firstPlace(Predicate<EntryPosition> holds) {
         int low = 0;
         int high = entries.size();
@@ -110,7 +110,7 @@ final class InMemoryEntries {
         return entries.isEmpty() ? startOffset : entries.getLast().position().nextOffset();
     }
 
-    /** @param pieceBytes how large a piece of the log may be */
+    /** @param pieceBytes the maximum size of a segment */
     void add(RecordBatch batch, long pieceBytes) {
         int size = batch.sizeInBytes();
         boolean first = activeSize == 0 || activeSize + size > pieceBytes;
@@ -205,7 +205,7 @@ final class InMemoryEntries {
         compactedIndex = 0;
     }
 
-    /** Has other entries from one place to another. Those that begin a piece still do; one piece can become less, not more. */
+    /** Replaces a range of entries. Segments may merge, but are never split. */
     void replace(int from, int to, List<Entry> by) {
         List<Entry> part = entries.subList(from, to);
         part.clear();

@@ -193,11 +193,11 @@ final class InMemoryPartitionLog implements PartitionLog {
             }
         }
         List<InMemoryEntries.Entry> old = part(fromIndex, toIndex);
-        InMemoryRewrite rewrite = new InMemoryRewrite(old, filter); // without the lock: others go on meanwhile
+        InMemoryRewrite rewrite = new InMemoryRewrite(old, filter); // without the lock, so that other calls can proceed
         return rewrite.changed() && replace(old, rewrite.left());
     }
 
-    /** Of any entries, whatever the pieces, and though nothing is left out: what other storages do is compared with this. */
+    /** Rewrites any range, regardless of segment boundaries and even if nothing is removed, to mirror what another storage did. */
     void rewriteAny(long fromIndex, long toIndex, EntryFilter filter) {
         List<InMemoryEntries.Entry> old = part(fromIndex, toIndex);
         replace(old, new InMemoryRewrite(old, filter).left());
@@ -209,7 +209,7 @@ final class InMemoryPartitionLog implements PartitionLog {
         return List.copyOf(entries.all().subList(from, to));
     }
 
-    /** Returns whether they were still there. */
+    /** Returns whether the old entries still existed. */
     private synchronized boolean replace(List<InMemoryEntries.Entry> old, List<InMemoryEntries.Entry> by) {
         checkOpen();
         int from = Collections.indexOfSubList(entries.all(), old);

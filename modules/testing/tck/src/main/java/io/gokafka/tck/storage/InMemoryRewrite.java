@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a filter leaves of entries, as plainly as can be. */
+/** The simplest implementation of a compaction. */
 final class InMemoryRewrite {
     private final List<InMemoryEntries.Entry> left = new ArrayList<>();
-    /** Those that were left out since the last one that was not. */
+    /** The entries removed since the last one that was kept. */
     private final List<EntryPosition> out = new ArrayList<>();
 
     private boolean firstOfPiece;
@@ -27,12 +27,12 @@ final class InMemoryRewrite {
         closeHole();
     }
 
-    /** What is left, all in one piece. */
+    /** The remaining entries, as one segment. */
     List<InMemoryEntries.Entry> left() {
         return left;
     }
 
-    /** Whether something was left out, or pieces became one. */
+    /** Whether anything was removed or segments were merged. */
     boolean changed() {
         return changed;
     }

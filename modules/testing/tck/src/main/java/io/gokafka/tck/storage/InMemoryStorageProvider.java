@@ -12,13 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 
 /**
- * A storage for tests that keeps everything in memory, by directory: what was closed in a directory is there again when the
- * same provider opens the directory again. Nothing is written to the directory.
+ * A storage for tests that keeps everything in memory, keyed by directory. Reopening a directory with the same provider restores its
+ * contents. Nothing is written to disk.
  */
 public final class InMemoryStorageProvider implements StorageProvider {
     private final Map<Path, InMemoryDisk> disks = new ConcurrentHashMap<>();
 
-    /** One that has nothing stored. */
+    /** Creates an empty provider. */
     public InMemoryStorageProvider() {}
 
     @Override
@@ -36,15 +36,15 @@ public final class InMemoryStorageProvider implements StorageProvider {
         return new InMemoryStorage(disks.computeIfAbsent(context.directory(), directory -> new InMemoryDisk()));
     }
 
-    /** Lets a directory hold what another would hold if the machine crashed now: what is durable. */
+    /** Copies a directory's durable contents to another, as if the machine crashed now. */
     public void copyDurable(Path from, Path to) {
         copyAfterCrash(from, to, LogBounds::durableIndex);
     }
 
     /**
-     * Lets a directory hold what another may hold if the machine crashed now.
+     * Copies what may survive a machine crash to another directory.
      *
-     * @param lastIndex which index of a log is the last that is there: the durable one or a later one
+     * @param lastIndex chooses each log's last surviving index, which is the durable index or a later one
      */
     public void copyAfterCrash(Path from, Path to, ToLongFunction<LogBounds> lastIndex) {
         disks.put(to, disks.getOrDefault(from, new InMemoryDisk()).afterCrash(lastIndex));

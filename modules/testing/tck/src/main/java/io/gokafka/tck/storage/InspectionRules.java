@@ -36,7 +36,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Looking at what a storage has left. A storage that has no inspection passes them over. */
+/** Rules for offline inspection. They are skipped for a storage that cannot be inspected. */
 public interface InspectionRules extends HasStorage {
     /** A vote. */
     Vote VOTE = new Vote(7, Optional.of(new BrokerId("node2")));
@@ -97,7 +97,7 @@ public interface InspectionRules extends HasStorage {
         }
     }
 
-    /** An inspection allows the recovery of a cluster, which may set the last copy of a log aside. */
+    /** Inspection enables cluster recovery, which may quarantine the last copy of a log. */
     @Test
     default void logThatIsSetAsideIsKept() {
         for (boolean cleanly : new boolean[] {true, false}) {
@@ -205,7 +205,7 @@ public interface InspectionRules extends HasStorage {
         }
     }
 
-    /** A log that has lived: several terms and segments, entries without offsets, a start that was moved, a cut end. */
+    /** Builds a log with several terms and segments, entries without offsets, a dropped prefix and a truncated suffix. */
     private void live() {
         long term = world().log().bounds().lastTerm() + 1;
         world().append(Batches.control(Batches.TIME, term));
@@ -254,11 +254,11 @@ public interface InspectionRules extends HasStorage {
         return contents;
     }
 
-    /** What a salvage gave. */
+    /** Collects the results of a salvage. */
     final class Salvaged implements SalvageListener {
         private final List<Long> indexes = new ArrayList<>();
 
-        /** Before it has given anything. */
+        /** Creates an empty collector. */
         public Salvaged() {}
 
         @Override
@@ -275,12 +275,12 @@ public interface InspectionRules extends HasStorage {
         }
     }
 
-    /** What a verification said. */
+    /** Collects the results of a verification. */
     final class Verified implements VerifyListener {
         private final List<Finding> found = new ArrayList<>();
         private long bytes;
 
-        /** Before it has said anything. */
+        /** Creates an empty collector. */
         public Verified() {}
 
         @Override
@@ -298,14 +298,14 @@ public interface InspectionRules extends HasStorage {
             return found;
         }
 
-        /** Those that are damage. */
+        /** The findings that report corruption. */
         public List<Finding> damage() {
             return found.stream()
                     .filter(finding -> finding.kind() == Finding.Kind.DAMAGED)
                     .toList();
         }
 
-        /** How much was checked. */
+        /** The number of bytes checked. */
         public long bytes() {
             return bytes;
         }

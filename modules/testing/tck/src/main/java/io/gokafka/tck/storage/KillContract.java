@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a storage keeps when its process is killed (SIGKILL), again and again, while several logs are changed at once: what {@link
- * PowerLossContract} demands, but with a real process and the real disk. So it is for any storage, those with native I/O too. It
- * does not see whether anything was synced: the page cache outlives a process.
+ * Tests what a storage keeps when its process is repeatedly killed (SIGKILL) while several logs are changing. It demands the same as {@link
+ * PowerLossContract}, but uses a real process and the real disk, so it also suits storages with native I/O. It cannot detect a missing
+ * fsync, because the page cache outlives the process.
  *
- * <p>The process is a JVM with the class path and module path of the test. It makes a provider of its own, of the same class: that is
- * public, with a public constructor without parameters, as the SPI wants it.
+ * <p>The process is a JVM with the test's class path and module path. It creates its own instance of the provider's class, which must be
+ * public and have a public no-argument constructor, as the SPI requires.
  *
  * <pre>{@code
  * class MyKillTest extends KillContract {
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * }
  * }</pre>
  *
- * <p>What is done is a function of the seed, the moments of the kills are not. {@code -Dtck.kills=100} kills more often, {@code
- * -Dtck.first=17} begins with another seed.
+ * <p>The seed determines the operations, but not the timing of the kills. {@code -Dtck.kills=100} sets the number of kills, and {@code
+ * -Dtck.first=17} the first seed.
  */
 public abstract class KillContract {
     private static final int KILLS = Integer.getInteger("tck.kills", 8);
@@ -42,12 +42,12 @@ public abstract class KillContract {
     /** The storage under test. */
     protected abstract StorageProvider provider();
 
-    /** The settings that the storage is opened with; those of a subclass make rare cases frequent. */
+    /** The storage's settings. Override this to make rare cases frequent. */
     protected Settings settings() {
         return Settings.defaults();
     }
 
-    /** A process that is killed at some time leaves what it had answered for, and nothing that it had not begun. */
+    /** A killed process leaves every operation that it reported as done, and none that it had not started. */
     @Test
     public void whatWasReportedIsThereAfterEveryKill() throws IOException, InterruptedException {
         KilledRun run = new KilledRun(provider(), settings(), directory);

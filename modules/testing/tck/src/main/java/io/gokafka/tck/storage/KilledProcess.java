@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The process that is killed: a thread a log does one operation after the other, and reports each that is done, and before it is
- * begun where the log's pieces are, if it depends on that.
+ * The process that is killed. One thread per log runs operations in sequence and reports each completed one. If an operation depends on the
+ * log's segment boundaries, it reports those first.
  */
 final class KilledProcess {
     static final LogConfig CONFIG = new LogConfig(20_000, Duration.ofDays(7));
@@ -40,14 +40,14 @@ final class KilledProcess {
         return new Operations(log, CONFIG, new Random(31 * seed + log.value().hashCode()));
     }
 
-    /** The log that a line reports an operation of; empty when it is no report, or not a whole one. */
+    /** The log whose operation a line reports; empty if the line is not a complete report. */
     static Optional<LogId> reported(String line) {
         return line.startsWith(REPORT) && line.charAt(line.length() - 1) == END
                 ? Optional.of(new LogId(line.substring(REPORT.length(), line.length() - 1)))
                 : Optional.empty();
     }
 
-    /** What an operation was told of a log, reported before it begins; empty when the line is none such, or not a whole one. */
+    /** The segment boundaries that a line reports; empty if the line is not a complete report of them. */
     static Optional<Pieces> pieces(String line) {
         if (!line.startsWith(PIECES) || line.charAt(line.length() - 1) != END) {
             return Optional.empty();
@@ -64,7 +64,7 @@ final class KilledProcess {
                         .toList()));
     }
 
-    /** Where the pieces of a log begin. */
+    /** Where a log's segments start. */
     record Pieces(LogId log, List<Long> starts) {}
 
     /** {@code PROVIDER DIRECTORY SEED [KEY=VALUE]...}. */
@@ -74,7 +74,7 @@ final class KilledProcess {
             int equals = setting.indexOf('=');
             settings.put(setting.substring(0, equals), setting.substring(equals + 1));
         }
-        // As ServiceLoader would; on the class path it knows only those that META-INF/services names.
+        // Like ServiceLoader, which on the class path finds only providers listed in META-INF/services.
         StorageProvider provider = Class.forName(args[0])
                 .asSubclass(StorageProvider.class)
                 .getConstructor()

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts a {@link KilledProcess}, kills it, and looks at what it has left. It does the same operations on the model as that process on
- * the storage: those that were reported as done, then the one after, which may have been begun.
+ * Starts a {@link KilledProcess}, kills it, and checks what it left. The model replays the operations that the process reported as done,
+ * and then the next one, which may have started.
  */
 final class KilledRun {
     private final StorageProvider provider;
@@ -38,7 +38,7 @@ final class KilledRun {
         KilledProcess.logs().forEach(log -> logs.put(log, new Expectation()));
     }
 
-    /** Lets a process live until it has reported so many operations. */
+    /** Runs a process until it has reported the given number of operations. */
     void live(long seed, int reports) throws IOException, InterruptedException {
         Map<LogId, Reports> reported = new HashMap<>();
         logs.keySet().forEach(log -> reported.put(log, new Reports()));
@@ -54,8 +54,8 @@ final class KilledRun {
                 }
                 i += note(line, reported) ? 1 : 0;
             }
-            process.toHandle().destroyForcibly(); // unlike the process's own, it leaves the stream open
-            // What it reported before it was killed counts too, but for a line that is not whole.
+            process.toHandle().destroyForcibly(); // unlike Process.destroyForcibly, this leaves the stream open
+            // Reports from before the kill count too, except for an incomplete line.
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 note(line, reported);
             }
@@ -83,10 +83,10 @@ final class KilledRun {
         return command;
     }
 
-    /** What a process has said of one log. */
+    /** A process's reports about one log. */
     private static final class Reports {
         private int done;
-        /** What it has asked for, the first first. */
+        /** The reported segment boundaries, oldest first. */
         private final Deque<List<Long>> pieces = new ArrayDeque<>();
     }
 
@@ -117,7 +117,7 @@ final class KilledRun {
         expected.ended();
     }
 
-    /** Opens what is there, in this process, and closes it in good order. */
+    /** Opens the storage in this process, checks it, and closes it cleanly. */
     void check() {
         try (Storage storage = provider.open(new StorageContext(directory, settings, Clock.systemUTC()))) {
             Set<LogId> found = storage.list();

@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that stands still until it is moved. Safe for use by several threads. */
+/** A clock that only moves when it is advanced. Thread-safe. */
 public final class ManualClock extends Clock {
     private volatile Instant now;
 
-    /** A clock that begins at the present moment. */
+    /** Creates a clock that starts at the current time. */
     public ManualClock() {
         now = Instant.now();
     }

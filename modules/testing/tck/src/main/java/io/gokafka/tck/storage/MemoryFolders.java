@@ -7,7 +7,10 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** Folders on a file system in memory, where there is one: on others, renames over existing files may wait for a disk. */
+/**
+ * Creates temporary directories on an in-memory file system if there is one, because elsewhere a rename over an existing file may wait for
+ * the disk.
+ */
 public final class MemoryFolders implements TempDirFactory {
     private static final Path MEMORY = Path.of("/dev/shm");
 

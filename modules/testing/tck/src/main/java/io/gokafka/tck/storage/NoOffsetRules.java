@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Entries of the replication itself, which take no offset: replicas read them, clients never do. */
+/** Rules for replication's own entries, which take no offsets. Replicas read them, but clients never do. */
 public interface NoOffsetRules extends HasStorage {
-    /** No limit of bytes. */
+    /** No byte limit. */
     int EVERYTHING = Integer.MAX_VALUE;
 
     private static ByteBuffer entry(long term) {
@@ -180,7 +180,7 @@ public interface NoOffsetRules extends HasStorage {
         assertEquals(List.of(), valuesFrom(1));
     }
 
-    /** One to three records a term, whose text is their offset, in batches of one. */
+    /** Appends one to three single-record batches per term, each with its offset as its text. */
     private List<String> manyTerms(int terms) {
         List<String> written = new ArrayList<>();
         for (int term = 1; term <= terms; term++) {
@@ -198,7 +198,7 @@ public interface NoOffsetRules extends HasStorage {
         return readThrough(world().log());
     }
 
-    /** Reads as a client does: each time from where the last read ended. */
+    /** Reads as a client does, continuing where the last read ended. */
     static List<String> readThrough(PartitionLog log) {
         List<String> values = new ArrayList<>();
         long next = log.bounds().startOffset();
@@ -214,7 +214,7 @@ public interface NoOffsetRules extends HasStorage {
         return values;
     }
 
-    /** The values of all records, read as a client does: over holes and entries without offsets. */
+    /** The values of all records, read as a client does, skipping holes and entries without offsets. */
     static List<String> valuesOf(PartitionLog log) {
         List<String> values = new ArrayList<>();
         long next = log.bounds().startOffset();

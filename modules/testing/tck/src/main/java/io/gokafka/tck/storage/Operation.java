@@ -4,12 +4,12 @@ import io.gokafka.api.storage.ReplicaStore;
 import io.gokafka.api.storage.Storage;
 
 /**
- * Something that is done with a replica's store.
+ * An operation on a replica's store.
  *
- * @param name what it is, for people
- * @param after what the store has when it was done; when the process ends in the middle of it, the store has this or what it had
- *     before, and of an append any first part
- * @param action does it
+ * @param name a description for failure messages
+ * @param after the store's contents once it completes. If the process dies during it, the store has these or the previous contents, or any
+ *     prefix of an append
+ * @param action performs the operation
  */
 record Operation(String name, Replica after, Action action) {
     /** Returns the store that is open afterwards. */

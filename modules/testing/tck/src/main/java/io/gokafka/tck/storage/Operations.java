@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Chooses what is done with one replica's store. A function of the random numbers, what the store has, and its log's pieces alone. */
+/** Chooses the operations on one replica's store, based only on the random numbers, the store's contents and its segment boundaries. */
 final class Operations {
     private final LogId log;
     private final LogConfig config;
@@ -28,7 +28,7 @@ final class Operations {
         this.random = random;
     }
 
-    /** Where the pieces begin that an open log consists of; none when the storage does not compact. */
+    /** Where an open log's segments start; empty if the storage does not compact. */
     static List<Long> pieces(Storage storage, ReplicaStore store) {
         return storage.canCompact()
                 ? store.log().segments().stream().map(LogSegment::firstIndex).toList()
@@ -36,8 +36,8 @@ final class Operations {
     }
 
     /**
-     * @param now what the store has
-     * @param pieces its {@linkplain #pieces pieces}, which are the storage's affair; asked for when they are needed
+     * @param now the store's contents
+     * @param pieces supplies its {@linkplain #pieces segment boundaries}, which the storage chooses; called only if needed
      */
     Operation next(Replica now, Supplier<List<Long>> pieces) {
         return switch (random.nextInt(28)) {
@@ -54,7 +54,7 @@ final class Operations {
         };
     }
 
-    /** Of a life in which a log grows and is compacted, and nothing else. */
+    /** The next operation of a run that only appends and compacts. */
     Operation nextOfCompaction(Replica now, Supplier<List<Long>> pieces) {
         List<Long> there = pieces.get();
         return there.size() < 3 || random.nextInt(3) == 0 ? append(now) : compact(now, there);
@@ -97,7 +97,7 @@ final class Operations {
         return storage.open(log, config);
     }
 
-    /** Only what is committed is compacted, and only what is not is truncated. */
+    /** Only committed entries are compacted, and only uncommitted ones are truncated. */
     private Operation truncate(Replica now) {
         long lowest = Math.max(now.firstIndex(), now.compacted() + 1);
         if (lowest > now.lastIndex() + 1) {
@@ -148,7 +148,7 @@ final class Operations {
         return random.nextInt(3) == 0 ? note(now) : rewrite(now, pieces);
     }
 
-    /** Of what is durable: a crash takes back nothing that was compacted. */
+    /** Picks a durable index, because a crash never loses compacted entries. */
     private Operation note(Replica now) {
         long index = now.durableEndAt(random.nextLong(now.firstIndex(), now.lastIndex() + 1));
         return on(

@@ -15,15 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a storage keeps when the power fails, at any moment and whatever a disk may lose: all that was durable is there, then
- * perhaps some of what was appended later, in order and whole, and nothing else; votes, snapshots and changes of the log are there
- * wholly or not at all; so is what a compaction has left of a part of the log.
+ * Tests what a storage keeps when the power fails at any moment. A log must have all durable entries, then possibly some later ones, in
+ * order and complete, and nothing else. Votes, snapshots, compactions and other changes to the log must be atomic.
  *
- * <p>For storages that do all their I/O through {@link java.nio.file.Files} and {@link java.nio.channels.FileChannel}, on paths that
- * are resolved from the directory that they are given: that one is on a {@link io.gokafka.faultydisk.FaultyDisk}. It forgets what
- * was not forced, tears writes, and lets files and names reach the disk in other orders; what it does not support ({@code
- * APPEND}, mappings, renames into another directory) throws {@link UnsupportedOperationException}. A storage whose I/O is native
- * passes {@link KillContract}.
+ * <p>The storage must do all its I/O through {@link java.nio.file.Files} and {@link java.nio.channels.FileChannel}, on paths resolved from
+ * its directory, which is on a {@link io.gokafka.faultydisk.FaultyDisk}. That disk drops unsynced data, tears writes, and reorders changes
+ * to files and names. Unsupported operations ({@code APPEND}, memory mapping, renames into another directory) throw {@link
+ * UnsupportedOperationException}. For a storage with native I/O, use {@link KillContract} instead.
  *
  * <pre>{@code
  * class MyPowerLossTest extends PowerLossContract {
@@ -34,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * }
  * }</pre>
  *
- * <p>A run is a function of its seed. {@code -Dtck.lives=3000} tries more, {@code -Dtck.first=17} begins with another seed.
+ * <p>The seed determines a run. {@code -Dtck.lives=3000} sets the number of runs, and {@code -Dtck.first=17} the first seed.
  */
 public abstract class PowerLossContract {
     private static final int LIVES = Integer.getInteger("tck.lives", 150);
@@ -50,17 +48,17 @@ public abstract class PowerLossContract {
     /** For subclasses. */
     protected PowerLossContract() {}
 
-    /** The storage under test; called once for each life. */
+    /** The storage under test; called once for each run. */
     protected abstract StorageProvider provider();
 
-    /** The settings that the storage is opened with; those of a subclass make rare cases frequent. */
+    /** The storage's settings. Override this to make rare cases frequent. */
     protected Settings settings() {
         return Settings.defaults();
     }
 
     /**
-     * Is called when the storage's process has ended, before the power fails. A storage that changes files beside the faulty disk, such as an index in
-     * native code, stops those changes here. The storage must not write through the faulty disk any more.
+     * Called after the storage's process has ended and before the power fails. A storage that changes files outside the faulty disk, such
+     * as a native index, must stop doing so here, and must not write through the faulty disk any more.
      */
     protected void processHasEnded() {}
 
@@ -68,7 +66,7 @@ public abstract class PowerLossContract {
         return new PowerLossRun(provider(), settings(), this::processHasEnded, root, seed);
     }
 
-    /** Lives of many operations and many crashes, at random moments. */
+    /** Long runs with many crashes at random moments. */
     @Test
     public void whatWasSyncedIsThereAndNothingElseThanWhatWasAppended() throws IOException {
         for (int seed = FIRST; seed < FIRST + LIVES; seed++) {
@@ -105,14 +103,14 @@ public abstract class PowerLossContract {
         assertTrue(noticed >= LIVES / 4, "only " + noticed + " corruptions hit data that matters");
     }
 
-    /** Short lives, each of which is ended at every single step: before and after each write, sync and change of names. */
+    /** Short runs, each killed at every step: before and after each write, sync and directory change. */
     @Test
     @Tag("long")
     public void noStepOfAShortLifeIsOneToBeKilledAt() throws IOException {
         endAtEveryStep(this::newRun, OPERATIONS_OF_A_SHORT_LIFE);
     }
 
-    /** Lives of a log that grows and is compacted, each of which is ended at every single step. */
+    /** Runs that append and compact, each killed at every step. */
     @Test
     @Tag("long")
     public void noStepOfACompactionIsOneToBeKilledAt() throws IOException {

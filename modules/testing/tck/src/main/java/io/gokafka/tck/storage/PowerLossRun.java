@@ -20,8 +20,8 @@ import java.util.Random;
 import java.util.function.Supplier;
 
 /**
- * A seeded life of one replica: some operations, the end of the process in the middle of one, a power loss, and again. From some
- * moment on, syncs may fail; then the first operation that does is the process's last.
+ * A seeded run of one replica, which repeats some operations, a kill in the middle of one, and a power loss. At some point syncs may start
+ * to fail, and the first failed operation is then the process's last.
  */
 final class PowerLossRun {
     private static final int OPERATIONS = 40;
@@ -57,16 +57,16 @@ final class PowerLossRun {
         this.choice = operations::next;
     }
 
-    /** Lets the log grow and be compacted, and nothing else. */
+    /** Restricts the run to appends and compactions. */
     PowerLossRun compacting() {
         choice = operations::nextOfCompaction;
         return this;
     }
 
     /**
-     * Does some operations, ends the process at a step, loses all that is not durable or what a seed says, and looks.
+     * Runs some operations, kills the process at a step, loses all or a seeded part of the unsynced data, and checks the result.
      *
-     * @return whether the process was ended before it had done all of them
+     * @return whether the process was killed before it completed all operations
      */
     boolean crashAt(int step, int count, boolean loseAll) throws IOException {
         return told(() -> {
@@ -77,12 +77,12 @@ final class PowerLossRun {
         });
     }
 
-    /** Lives, crashes at random, perhaps more than once, and looks. */
+    /** Runs operations with one or more random crashes, and checks the result. */
     void crash() throws IOException {
         told(() -> {
             live(new Killer(random.nextInt(random.nextBoolean() ? 60 : 600)), OPERATIONS, true);
             if (random.nextInt(3) == 0 || (faults.failSync() && random.nextBoolean())) {
-                // The process alone ended: the next one goes on with the page cache, of which much is not on disk.
+                // Only the process died. The next one inherits the page cache, much of which is not on disk.
                 live(new Killer(random.nextInt(200)), random.nextInt(5), true);
             }
             losePower(random.nextInt(4) == 0);
@@ -112,7 +112,7 @@ final class PowerLossRun {
                 "power loss: " + (all ? PowerLoss.loseAll(journal) : PowerLoss.apply(journal, random.nextLong())));
     }
 
-    /** Returns whether the process was ended before it had done all operations. */
+    /** Returns whether the process was killed before it completed all operations. */
     private boolean live(Killer killer, int count, boolean syncsMayFail) throws IOException {
         faults = Faults.NONE;
         FaultyDisk.Options options = FaultyDisk.Options.NONE
@@ -135,7 +135,7 @@ final class PowerLossRun {
                 store = operation.run(storage, store);
                 expected.done();
             }
-            // Not closed: it ends as a process does.
+            // Not closed, to simulate the death of the process.
             killer.kill();
             return false;
         } catch (Killer.Killed e) {
@@ -151,7 +151,7 @@ final class PowerLossRun {
         return true;
     }
 
-    /** A storage with a thread of its own may hand on what ended that one. */
+    /** A storage with a background thread may rethrow the exception that killed it. */
     static boolean wasKilled(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof Killer.Killed) {
@@ -167,7 +167,7 @@ final class PowerLossRun {
             ReplicaStore store = storage.open(StorageFixture.LOG, config);
             expected.settle(Replica.of(store));
             if (random.nextBoolean()) {
-                // Else the next start is one after a clean stop.
+                // Otherwise the next startup would follow a clean shutdown.
                 Operation append = operations.append(expected.now());
                 expected.begin(append);
                 append.run(storage, store);

@@ -14,14 +14,14 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A run of steps on a log that begins empty, each done on the model too. */
+/** Applies a sequence of steps to an empty log and to the model. */
 final class RandomOperations {
     private static final int TRIES = 600;
 
     private final StorageFixture world;
     private InMemoryPartitionLog model = empty();
     private long term = 1;
-    /** Whether the log was not truncated below what was noted of its compaction, of which nothing is promised then. */
+    /** False once the log is truncated below its compacted index, whose value is then unspecified. */
     private boolean noteHolds = true;
 
     private RandomOperations(StorageFixture world) {
@@ -33,10 +33,9 @@ final class RandomOperations {
     }
 
     /**
-     * Does the steps of a seed.
+     * Runs the steps for a seed.
      *
-     * @throws AssertionError when the storage does not do what the model does: with the fewest steps that were found to show
-     *     it
+     * @throws AssertionError if the storage differs from the model, with the shortest sequence of steps that was found to show it
      */
     static void check(StorageFixture world, long seed, int count) {
         Random random = new Random(seed);
@@ -55,7 +54,7 @@ final class RandomOperations {
         }
     }
 
-    /** Does certain steps. */
+    /** Runs the given steps. */
     static void replay(StorageFixture world, List<Step> steps) {
         run(world, steps).ifPresent(failure -> {
             throw new AssertionError("step " + failure.steps() + " of " + Step.text(steps), failure.cause());
@@ -63,13 +62,13 @@ final class RandomOperations {
     }
 
     /**
-     * Why a run has failed.
+     * Why a run failed.
      *
-     * @param steps after so many
+     * @param steps the number of steps up to the failure
      */
     private record Failure(int steps, Throwable cause) {}
 
-    /** In a new storage, as one that has failed may be no use any more. */
+    /** Uses a new storage, because a failed one may be unusable. */
     private static Optional<Failure> run(StorageFixture world, List<Step> steps) {
         int done = 0;
         try (StorageFixture fresh = world.another()) {
@@ -177,7 +176,7 @@ final class RandomOperations {
         noteHolds = true;
     }
 
-    /** Where the pieces are is the storage's affair, so the model has the same part rewritten, whatever its pieces. */
+    /** The storage chooses its segments, so the model rewrites the same range regardless of its own. */
     private void rewrite(List<Long> numbers) {
         List<LogSegment> pieces = world.log().segments();
         int sealed = pieces.size() - 1;

@@ -4,14 +4,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A storage does what a plain list of entries does, whatever it is asked for and in which order. When it does not, the failure names
- * the seed and the fewest steps that show it.
+ * A storage behaves like a plain list of entries for any sequence of operations. A failure reports the seed and the shortest sequence of
+ * steps that shows it.
  */
 public interface RandomRules extends HasStorage {
-    /** System property: the steps of a failure, to do these alone. */
+    /** System property with the steps of a failure, to run only those. */
     String STEPS = "tck.steps";
 
-    /** System property: how many runs are tried that are the same each time; 6 unless it is set. */
+    /** System property with the number of runs with fixed seeds; 6 by default. */
     String RUNS = "tck.runs";
 
     /** Searches with new seeds, so a failure need not come from the last change. */
@@ -37,7 +37,7 @@ public interface RandomRules extends HasStorage {
         }
     }
 
-    /** Does the steps of {@link #STEPS}, and tells whether that property is set. */
+    /** Runs the steps in {@link #STEPS}, and returns whether that property is set. */
     private boolean replaysSteps() {
         String steps = System.getProperty(STEPS);
         if (steps != null) {

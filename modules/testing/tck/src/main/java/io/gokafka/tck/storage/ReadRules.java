@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reading slices by offset and by index. */
 public interface ReadRules extends HasStorage {
-    /** No limit of bytes. */
+    /** No byte limit. */
     int ALL = Integer.MAX_VALUE;
 
     @Test

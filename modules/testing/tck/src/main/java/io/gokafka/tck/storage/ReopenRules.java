@@ -8,7 +8,7 @@ import io.gokafka.api.storage.TermStart;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is there after a clean stop and after a crash. */
+/** Rules for what survives a clean shutdown and a crash. */
 public interface ReopenRules extends HasStorage {
     @Test
     default void everythingIsThereAfterACleanStop() {

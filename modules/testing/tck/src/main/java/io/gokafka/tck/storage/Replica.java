@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a replica's store has: the model of the tests that end a process in the middle of its work. Immutable.
+ * The contents of a replica's store, as the model for tests that kill a process. Immutable.
  *
- * @param firstIndex index of the first entry that is there, or would be
+ * @param firstIndex the index that the first entry has, or would have
  * @param startOffset its base offset
- * @param previousTerm term of the entry before it
- * @param entries from the first index on, with their offsets; do not change them
- * @param durable index up to which they survive a crash
+ * @param previousTerm the term of the entry before it
+ * @param entries the entries with their offsets assigned; do not modify them
+ * @param durable the index up to which they survive a crash
  * @param vote the stored vote
  * @param snapshot the stored snapshot
- * @param compacted the index that was noted of its compaction; nothing is truncated below it
+ * @param compacted the recorded compacted index, below which nothing is truncated
  */
 public record Replica(
         long firstIndex,
@@ -36,7 +36,7 @@ public record Replica(
         Vote vote,
         Optional<Snapshot> snapshot,
         long compacted) {
-    /** Of a store that was just made. */
+    /** A new, empty store. */
     public static final Replica NEW = new Replica(1, 0, 0, List.of(), 0, Vote.NONE, Optional.empty(), 0);
 
     public Replica {
@@ -48,7 +48,7 @@ public record Replica(
         return indexOf(entries.size()) - 1;
     }
 
-    /** Index of the entry at a place in {@link #entries}. */
+    /** The index of the entry at a position in {@link #entries}. */
     private long indexOf(int place) {
         return firstIndex
                 + entries.subList(0, place).stream()
@@ -56,7 +56,7 @@ public record Replica(
                         .sum();
     }
 
-    /** Place of the entry that has an index; their number when it is not there. */
+    /** The position of the entry with an index, or the number of entries if there is none. */
     private int placeOf(long index) {
         int place = 0;
         long next = firstIndex;
@@ -81,7 +81,7 @@ public record Replica(
         return termBefore(entries.size());
     }
 
-    /** Of the entry before a place. */
+    /** The term of the entry before a position. */
     private long termBefore(int place) {
         return place == 0
                 ? previousTerm
@@ -131,7 +131,7 @@ public record Replica(
         return with(begin, offset, termBefore(place), left, Math.max(durable, begin - 1));
     }
 
-    /** With what a filter leaves of some entries. */
+    /** This replica after compacting a range of entries. */
     Replica rewritten(long from, long to, EntryFilter filter) {
         int first = placeOf(from);
         int next = placeOf(to) + 1;
@@ -156,7 +156,7 @@ public record Replica(
         return new Replica(firstIndex, startOffset, previousTerm, entries, durable, vote, snapshot, index);
     }
 
-    /** Index at which an entry ends that is durable, as near as possible below one; less than the first index when there is none. */
+    /** The last index of the closest durable entry that ends at or before an index; less than the first index if there is none. */
     long durableEndAt(long index) {
         int place = placeOf(Math.min(index, durable) + 1);
         return indexOf(place) - 1;
@@ -170,7 +170,7 @@ public record Replica(
         return new Replica(firstIndex, startOffset, previousTerm, entries, durable, vote, Optional.of(now), compacted);
     }
 
-    /** Why a store cannot be what a crash has left of this; empty when it can. */
+    /** Why a store's contents cannot result from a crash of this one; empty if they can. */
     public Optional<String> differsFrom(Replica found) {
         if (found.firstIndex() != firstIndex
                 || found.startOffset() != startOffset
@@ -199,9 +199,9 @@ public record Replica(
     }
 
     /**
-     * What a store that was just opened has.
+     * Reads the contents of a store that was just opened.
      *
-     * @throws AssertionError when not all of it is durable, or the log's bounds are not those of its entries
+     * @throws AssertionError if they are not all durable, or the log's bounds do not match its entries
      */
     public static Replica of(ReplicaStore store) {
         LogBounds bounds = store.log().bounds();

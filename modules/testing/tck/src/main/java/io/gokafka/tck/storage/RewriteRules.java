@@ -24,9 +24,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 
-/** Compaction, of storages that {@linkplain io.gokafka.api.storage.Storage#canCompact can}; those that cannot must say so. */
+/** Rules for compaction. A storage that does not {@linkplain io.gokafka.api.storage.Storage#canCompact support} it must say so. */
 public interface RewriteRules extends HasStorage {
-    /** Leaves the entries whose base offset is wanted. */
+    /** Keeps the entries whose base offset matches. */
     private static EntryFilter keeping(LongPredicate wanted) {
         return batch -> Optional.of(batch).filter(b -> wanted.test(b.baseOffset()));
     }
@@ -37,7 +37,7 @@ public interface RewriteRules extends HasStorage {
         return world().log();
     }
 
-    /** Where the last sealed piece ends. */
+    /** The last index of the last sealed segment. */
     private static long sealedEnd(PartitionLog log) {
         return log.segments().getLast().firstIndex() - 1;
     }
@@ -225,7 +225,7 @@ public interface RewriteRules extends HasStorage {
     @Test
     default void aLogThatWasTruncatedWithinItsFirstHoleIsRewritten() {
         assumeTrue(world().storage().canCompact(), "needs a storage that can compact");
-        world().append(Batches.hole(1, 1, 1), Batches.hole(1, 5, 5)); // in one piece
+        world().append(Batches.hole(1, 1, 1), Batches.hole(1, 5, 5)); // within one segment
         world().log().dropPrefix(4);
         world().log().truncateSuffix(5);
         world().fill(2, 40);
@@ -255,7 +255,7 @@ public interface RewriteRules extends HasStorage {
     @Test
     default void nothingHappensToAPartThatIsGone() {
         PartitionLog log = filled(100);
-        for (long start : new long[] {3, 30}) { // within the part's first piece, and behind it
+        for (long start : new long[] {3, 30}) { // within the range's first segment, and after it
             List<String> after = new ArrayList<>();
             assertFalse(rewriteSealed(log, batch -> {
                 if (after.isEmpty()) {
@@ -342,7 +342,7 @@ public interface RewriteRules extends HasStorage {
         }
     }
 
-    /** Offsets follow each other, whatever is in them; a record is where it always was. */
+    /** Offsets are contiguous, and a record never changes its offset. */
     private static void readUntil(AtomicBoolean done, PartitionLog log) {
         while (!done.get()) {
             long next = 0;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Leaves some entries, a part of others, and nothing of the rest: a function of a number and of each entry's offset, so the same of
- * the same entries in whatever storage. Of the number 0 it leaves nothing.
+ * Keeps some entries, part of others, and none of the rest. The choice depends only on a number and each entry's offset, so it is the same
+ * in every storage. The number 0 keeps nothing.
  */
 final class SeededFilter implements EntryFilter {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
@@ -24,9 +24,9 @@ final class SeededFilter implements EntryFilter {
     @Override
     public Optional<RecordBatch> keep(RecordBatch batch) {
         asked.add(batch.baseOffset());
-        // One of eight, scattered.
+        // One of eight pseudorandom values.
         long lot = number == 0 ? 0 : ((number + batch.baseOffset()) * GOLDEN) >>> 61;
-        // There are runs in which all stays.
+        // Some runs keep everything.
         if (lot >= 6 || (number & 7) == 7) {
             return Optional.of(batch);
         }
@@ -39,7 +39,7 @@ final class SeededFilter implements EntryFilter {
         return asked;
     }
 
-    /** Whether one was not left as it was. */
+    /** Whether it changed or removed any entry. */
     boolean leftOut() {
         return leftOut;
     }

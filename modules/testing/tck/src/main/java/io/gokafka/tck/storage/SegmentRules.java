@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The pieces that a log consists of. */
+/** Rules for a log's segments. */
 public interface SegmentRules extends HasStorage {
     @Test
     default void newLogIsOneActivePiece() {
@@ -115,7 +115,7 @@ public interface SegmentRules extends HasStorage {
         assertEquals(150, world().values().size());
     }
 
-    /** Timestamps up and down, with entries without offsets that are younger than all records. */
+    /** Appends unordered timestamps, and entries without offsets that are newer than all records. */
     private void mixedTimes() {
         for (int i = 0; i < 100; i++) {
             long time = 1000 + (i * 37L) % 101;
@@ -123,7 +123,7 @@ public interface SegmentRules extends HasStorage {
         }
     }
 
-    /** The pieces follow each other from the start of the log to its end; the last one is active. */
+    /** The segments cover the log without gaps, and the last one is active. */
     static void checkPieces(PartitionLog log) {
         LogBounds bounds = log.bounds();
         List<LogSegment> pieces = log.segments();
@@ -146,7 +146,7 @@ public interface SegmentRules extends HasStorage {
                 pieces.stream().mapToLong(LogSegment::sizeInBytes).sum());
     }
 
-    /** Of a log whose beginning was not dropped. */
+    /** Requires a log whose prefix was not dropped. */
     private static void checkTimes(PartitionLog log) {
         List<LogSegment> pieces = log.segments();
         for (int i = 0; i < pieces.size(); i++) {

@@ -9,7 +9,9 @@ import java.util.function.LongSupplier;
 final class SharedSyncs {
     private SharedSyncs() {}
 
-    /** Begins a sync. The result ends the sync, with a sync of the log's own where that is needed, and gives the durable index. */
+    /**
+     * Begins a sync. The returned supplier completes it, falling back to the log's own sync if necessary, and returns the durable index.
+     */
     static LongSupplier begin(PartitionLog log) {
         BegunSync begun = log.beginSharedSync().orElse(OptionalLong::empty);
         return () -> begun.await().orElseGet(log::sync);

@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Finds a short run that fails in one that does: takes steps away, half of them at first and single ones at last (Zeller and
- * Hildebrandt, "Simplifying and isolating failure-inducing input", 2002), then makes those that are left simpler. The same in,
- * the same out. For one thread.
+ * Shrinks a failing run by removing steps, from half of them down to single ones, and then simplifying the rest (Zeller and Hildebrandt,
+ * "Simplifying and isolating failure-inducing input", 2002). Deterministic, and not thread-safe.
  */
 final class Shrinker {
     private final Predicate<List<Step>> fails;
@@ -22,11 +21,11 @@ final class Shrinker {
     }
 
     /**
-     * A run that fails and, unless the tries were too few, one of which no step can be taken away.
+     * Returns a failing run from which no step can be removed, unless it ran out of tries.
      *
      * @param failing a run that fails
-     * @param fails whether a run does
-     * @param tries how many runs may be tried
+     * @param fails tests whether a run fails
+     * @param tries the maximum number of runs to try
      */
     static List<Step> shrink(List<Step> failing, Predicate<List<Step>> fails, int tries) {
         Shrinker shrinker = new Shrinker(failing, fails, tries);
@@ -35,14 +34,14 @@ final class Shrinker {
             List<Step> before = shrinker.least;
             shrinker.removeSteps();
             shrinker.simplifySteps();
-            less = !shrinker.least.equals(before); // what is simpler may need fewer steps
+            less = !shrinker.least.equals(before); // simpler steps may allow removing more
         }
         return shrinker.least;
     }
 
     private void removeSteps() {
         for (int size = Math.max(1, least.size() / 2); size > 0; size /= 2) {
-            // From the end, as what made a run fail is near it.
+            // Start at the end, where the cause of a failure usually is.
             for (int from = least.size() - size; from >= 0; from -= size) {
                 List<Step> fewer = new ArrayList<>(least);
                 fewer.subList(from, from + size).clear();

@@ -10,40 +10,40 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A step of a random run. It says nothing of the log's state (a place in the log is a part of its length), so any selection of the
- * steps of a run is a run. In text it is {@code KIND(NUMBER,...)@LOOK}.
+ * A step of a random run. It does not depend on the log's state, because positions are fractions of its length, so any subsequence of a run
+ * is a valid run. Its text form is {@code KIND(NUMBER,...)@LOOK}.
  *
- * @param kind what is done
- * @param numbers for an append a number a batch, that decides what is in it, 0 being the plainest; otherwise see the kind
- * @param look the seed of what is compared afterwards
+ * @param kind the operation
+ * @param numbers for an append, one number per batch that determines its content, with 0 the simplest; otherwise see the kind
+ * @param look the seed for the comparison afterward
  */
 record Step(Kind kind, List<Long> numbers, long look) {
-    /** How fine a place in the log is. */
+    /** The denominator of positions in the log. */
     static final long PARTS = 1000;
 
-    /** What is done. */
+    /** The operations, with the meaning of their numbers. */
     enum Kind {
-        /** A number a batch. */
+        /** One number per batch. */
         APPEND,
-        /** From which part of the log on. */
+        /** The position to truncate from. */
         TRUNCATE,
-        /** Up to which part of the log. */
+        /** The position to drop up to. */
         DROP,
-        /** The first index, the start offset. */
+        /** The first index and the start offset. */
         RESET,
-        /** The next append is of another term. */
+        /** Starts a new term for the next append. */
         TERM,
-        /** From which part of the sealed pieces on, how many more pieces with it, the number of the {@link SeededFilter}. */
+        /** The position among the sealed segments, the number of additional segments, and the number for the {@link SeededFilter}. */
         REWRITE,
-        /** Notes that the log is compacted up to which part of it. */
+        /** The position to record as compacted. */
         NOTE,
-        /** Sets the log aside, and begins a new one. */
+        /** Quarantines the log and starts a new one. */
         SET_ASIDE,
         /** Syncs the log. */
         SYNC,
-        /** Closes the storage in good order, and opens it. */
+        /** Closes the storage cleanly and reopens it. */
         REOPEN,
-        /** Syncs the log, then goes on with what a crash leaves. */
+        /** Syncs the log, then continues with what a crash leaves. */
         CRASH
     }
 
@@ -76,7 +76,7 @@ record Step(Kind kind, List<Long> numbers, long look) {
         return new Step(kind, LongStream.of(numbers).boxed().toList(), random.nextInt(1_000_000));
     }
 
-    /** Steps that do a little less, the least first. */
+    /** Simpler variants of this step, simplest first. */
     Stream<Step> simpler() {
         List<Step> simpler = new ArrayList<>();
         int least = kind == Kind.APPEND ? 1 : numbers.size();
@@ -107,12 +107,12 @@ record Step(Kind kind, List<Long> numbers, long look) {
                 + numbers.stream().map(String::valueOf).collect(Collectors.joining(",", "(", ")")) + "@" + look;
     }
 
-    /** The text of a run: its steps, with blanks between them. */
+    /** Formats a run as space-separated steps. */
     static String text(List<Step> steps) {
         return steps.stream().map(Step::toString).collect(Collectors.joining(" "));
     }
 
-    /** The steps of a text. */
+    /** Parses a run. */
     static List<Step> parse(String text) {
         return Arrays.stream(text.strip().split("\\s+")).map(Step::parseOne).toList();
     }

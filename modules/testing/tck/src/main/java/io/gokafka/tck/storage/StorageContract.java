@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * All rules of the storage SPI. A storage passes by a subclass:
+ * All rules of the storage SPI. To test a storage, extend this class:
  *
  * <pre>{@code
  * class MyStorageTest extends StorageContract {
@@ -52,14 +52,14 @@ public abstract class StorageContract
     /** The storage under test; called once for each test. */
     protected abstract StorageProvider provider();
 
-    /** The settings that the storage is opened with; those of a subclass make rare cases frequent. */
+    /** The storage's settings. Override this to make rare cases frequent. */
     protected Settings settings() {
         return Settings.defaults();
     }
 
     /**
-     * Leaves in a new directory what would be there after a crash at this moment: by default, a copy of all files, as when
-     * the process is killed. A storage that keeps its state elsewhere overrides this.
+     * Fills a new directory with what a crash at this moment would leave. The default copies all files, as if the process were killed.
+     * Override this for a storage that keeps its state elsewhere.
      */
     protected void copyAsAfterCrash(Path from, Path to) throws IOException {
         List<Path> paths;
@@ -76,13 +76,13 @@ public abstract class StorageContract
         return directory;
     }
 
-    /** Opens the world of a test. */
+    /** Opens the test's fixture. */
     @BeforeEach
     void openWorld() {
         world = new StorageFixture(provider(), mount(root), settings(), this::copyAsAfterCrash);
     }
 
-    /** Closes it. */
+    /** Closes the test's fixture. */
     @AfterEach
     void closeWorld() {
         world.close();

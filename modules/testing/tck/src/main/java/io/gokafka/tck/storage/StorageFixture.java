@@ -17,20 +17,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * The world of one test: a storage with one log, in segments so small that a few batches fill one. For one thread.
- */
+/** One test's storage with one log, in segments so small that a few batches fill one. Not thread-safe. */
 public final class StorageFixture implements AutoCloseable {
-    /** Makes a directory hold what another would after a crash at this moment. */
+    /** Simulates a crash by copying a directory. */
     public interface Crash {
-        /** Copies what would be left. The target does not exist. */
+        /** Copies what a crash would leave. The target does not exist yet. */
         void copy(Path from, Path to) throws IOException;
     }
 
     /** The log of the fixture. */
     public static final LogId LOG = new LogId("topic-0");
 
-    /** About thirteen small batches a segment. */
+    /** About thirteen small batches per segment. */
     public static final LogConfig SMALL_SEGMENTS = new LogConfig(1000, Duration.ofDays(7));
 
     private final StorageProvider provider;
@@ -59,7 +57,7 @@ public final class StorageFixture implements AutoCloseable {
         this.store = storage.open(LOG, SMALL_SEGMENTS);
     }
 
-    /** Another world like this one, with nothing in it; close it. */
+    /** Opens an empty fixture with the same configuration. The caller must close it. */
     public StorageFixture another() {
         return new StorageFixture(provider, nextDirectory(), settings, crash);
     }
@@ -76,7 +74,7 @@ public final class StorageFixture implements AutoCloseable {
         }
     }
 
-    /** What the storage was opened with. */
+    /** The context that the storage was opened with. */
     public StorageContext context() {
         return new StorageContext(directory, settings, clock);
     }
@@ -111,7 +109,7 @@ public final class StorageFixture implements AutoCloseable {
         return log().append(log().bounds().lastIndex() + 1, List.of(batches));
     }
 
-    /** Appends so many batches of one record each, whose text is the offset. */
+    /** Appends single-record batches, each with its offset as its text. */
     public void fill(long term, int batches) {
         for (int i = 0; i < batches; i++) {
             append(Batches.of(term, Long.toString(log().bounds().endOffset())));
@@ -129,23 +127,23 @@ public final class StorageFixture implements AutoCloseable {
         open();
     }
 
-    /** Sets the log aside, and opens a new one. */
+    /** Quarantines the log and opens a new one. */
     public void beginAnew() {
         store.close();
         storage.setAside(LOG);
         store = storage.open(LOG, SMALL_SEGMENTS);
     }
 
-    /** Goes on with what a crash at this moment would leave; what is open stays so and is no longer used. */
+    /** Continues with what a crash at this moment would leave. The old storage stays open but unused. */
     public void crash() {
         end(false);
         open();
     }
 
     /**
-     * Ends, and opens nothing again: {@link #context} has the directory that is left.
+     * Stops without reopening; {@link #context} has the resulting directory.
      *
-     * @param cleanly whether in good order; else as a crash at this moment would
+     * @param cleanly whether to close the storage rather than simulate a crash
      */
     public void end(boolean cleanly) {
         if (cleanly) {

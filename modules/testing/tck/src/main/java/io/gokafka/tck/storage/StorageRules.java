@@ -172,7 +172,7 @@ public interface StorageRules extends HasStorage {
         assertEquals(Set.of(StorageFixture.LOG, OTHER), world().storage().list());
     }
 
-    /** A log without files of its own is kept in the storage's directory. */
+    /** A log without its own files is quarantined in the storage directory. */
     private void assertGone(Path place) {
         if (!place.equals(world().context().directory())) {
             assertFalse(Files.exists(place), place + " is discarded");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What a log says of terms. */
+/** Rules for a log's terms. */
 public interface TermRules extends HasStorage {
     @Test
     default void termAtIndexZeroIsZero() {

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Transactions: their markers take an offset each, and compaction may leave a part of them. */
+/** Rules for transactions, whose markers take one offset each and which compaction may partly remove. */
 public interface TransactionRules extends HasStorage {
-    /** Producers whose transactions follow each other in turn. */
+    /** The number of producers, which take turns. */
     int PRODUCERS = 3;
 
-    /** Transactions of one producer after the other, each of two records and a marker, which commits every other one. */
+    /** Appends transactions of two records and a marker each. Every other one commits. */
     private void fill(int transactions) {
         for (int i = 0; i < transactions; i++) {
             world().append(
@@ -28,7 +28,7 @@ public interface TransactionRules extends HasStorage {
         }
     }
 
-    /** Leaves the second record of producer 0's transactions, and their markers; of the others nothing. */
+    /** Keeps only the second record and the marker of each of producer 0's transactions. */
     private static EntryFilter filter() {
         return batch -> {
             Optional<RecordBatch> stays = Optional.of(batch).filter(b -> b.producerId() == 0);

@@ -1,6 +1,6 @@
 /**
- * The contract of the storage SPI as tests. The author of a storage extends {@link io.gokafka.tck.storage.StorageContract}
- * and implements one method. The storage in memory passes the same contract, and may stand in for a real one in tests.
+ * The contract of the storage SPI, as tests. To test a storage plugin, extend {@link io.gokafka.tck.storage.StorageContract} and implement
+ * one method. The in-memory storage passes the same contract, so tests can use it instead of a real one.
  */
 @NullMarked
 package io.gokafka.tck.storage;

@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every byte of what a log returns counts. */
+/** The verifier covers every byte that a log returns. */
 class EntryVerifierTest {
     private static final int BASE_OFFSET = 0;
     private static final int LENGTH = 8;
@@ -75,7 +75,6 @@ class EntryVerifierTest {
         assertTrue(EntryVerifier.read(log, 5, 5, 100).isEmpty());
     }
 
-    /** There is no bit that may be another one. */
     @Test
     void eachFlippedBitIsFound() {
         for (int bit = 0; bit < 8 * good.remaining(); bit++) {
@@ -101,7 +100,7 @@ class EntryVerifierTest {
         assertDamaged(ByteBuffer.allocate(200));
     }
 
-    /** As slices send them: in pieces that end anywhere. */
+    /** Slices deliver bytes in chunks that may end anywhere. */
     @Test
     void piecesOfAnySizeAreTheSame() {
         for (int size = 1; size < good.remaining(); size++) {

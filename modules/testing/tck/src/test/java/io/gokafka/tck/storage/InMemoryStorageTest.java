@@ -4,7 +4,7 @@ import io.gokafka.api.storage.StorageProvider;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
-/** The storage in memory passes the contract, so what is tested on it counts. */
+/** The in-memory storage passes the contract, so tests that use it are meaningful. */
 @Tag("repeated")
 class InMemoryStorageTest extends StorageContract {
     private final InMemoryStorageProvider provider = new InMemoryStorageProvider();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the contract of killed processes sees. */
+/** The kill contract detects faulty storages. */
 class KilledRunTest {
     @TempDir
     Path directory;

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A storage that is wrong is found out, and told of in few steps. */
+/** A faulty storage is detected, and reported with few steps. */
 class ShrinkingTest {
     @TempDir
     Path directory;
 
-    /** Once its prefix was dropped, this log forgets to truncate: it takes three steps to see that. */
+    /** This log ignores truncations once its prefix was dropped, which takes three steps to show. */
     private static final class ForgetfulLog extends ForwardingPartitionLog {
         private boolean dropped;
 
