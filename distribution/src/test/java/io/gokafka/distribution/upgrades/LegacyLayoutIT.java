@@ -1,23 +1,23 @@
 package io.gokafka.distribution.upgrades;
 
-import io.gokafka.tck.consensus.Await;
-import io.gokafka.distribution.BrokerNode;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.gokafka.kit.process.Image;
-import java.util.regex.Matcher;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.gokafka.distribution.TestCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gokafka.distribution.BrokerNode;
 import io.gokafka.distribution.SmallDisk;
+import io.gokafka.distribution.TestCluster;
+import io.gokafka.kit.process.Image;
+import io.gokafka.tck.consensus.Await;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The conversion of the legacy RocksDB layout, when something goes wrong. {@link ReleasedDataIT} covers the normal case. */
 @Tag("long")
@@ -91,7 +91,8 @@ class LegacyLayoutIT {
             brokers.data("killed").check();
             node.stop();
 
-            Matcher log = Pattern.compile("log (\\S+) is damaged: the conversion").matcher(node.logText());
+            Matcher log =
+                    Pattern.compile("log (\\S+) is damaged: the conversion").matcher(node.logText());
             assertTrue(log.find(), node::logText);
             Image.Result dump = Image.built().run("storage", "dump", data, "--log", log.group(1), "--records");
             assertEquals(1, dump.exit(), dump::toString);
@@ -110,13 +111,18 @@ class LegacyLayoutIT {
             node.start();
             Await.until(node::logText, TestCluster.TIMEOUT, () -> !node.isRunning());
             assertEquals(1, node.exitCode().orElseThrow(), node::logText);
-            assertTrue(Pattern.compile(": 3[0-9]{6} more bytes are needed").matcher(node.logText()).find(), node::logText);
+            assertTrue(
+                    Pattern.compile("about 4[0-9]{6} more bytes are needed")
+                            .matcher(node.logText())
+                            .find(),
+                    node::logText);
         }
     }
 
     private static BrokerNode unpack(SampleFolder brokers) throws Exception {
         brokers.unpack(Release.FORMAT_1.archive("rocksdb", "jgroups"));
-        return brokers.cluster.add(Stream.concat(Stream.of("storage=rocksdb"), SampleFolder.NO_EXPIRY.stream()).toArray(String[]::new));
+        return brokers.cluster.add(Stream.concat(Stream.of("storage=rocksdb"), SampleFolder.NO_EXPIRY.stream())
+                .toArray(String[]::new));
     }
 
     private static void assertLogged(BrokerNode node, String text) {
@@ -126,7 +132,8 @@ class LegacyLayoutIT {
     /** A batch moves from the write-ahead log to a blob file when its broker restarts. */
     private static void corruptRecord(Path data) throws IOException {
         try (Stream<Path> files = Files.list(data.resolve("storage/db"))) {
-            for (Path blob : files.filter(file -> file.toString().endsWith(".blob")).toList()) {
+            for (Path blob :
+                    files.filter(file -> file.toString().endsWith(".blob")).toList()) {
                 String bytes = Files.readString(blob, StandardCharsets.ISO_8859_1);
                 Files.writeString(blob, bytes.replace(RECORD, RECORD.replace('o', 'i')), StandardCharsets.ISO_8859_1);
             }

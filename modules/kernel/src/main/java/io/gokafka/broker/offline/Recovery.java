@@ -138,7 +138,9 @@ public final class Recovery {
                 directory, plan.survivors().stream().map(SurvivorText::write).collect(Collectors.joining()));
         if (!broker.identity().clusterId().equals(plan.clusterId())) {
             lostBrokers(now).write(directory);
-            broker.store(recoveredIdentity()); // before the logs, so that a half-recovered directory cannot join the old cluster
+            broker.store(
+                    recoveredIdentity()); // before the logs, so that a half-recovered directory cannot join the old
+                                          // cluster
         }
         try (Storage storage = opening.get()) {
             new RecoveredLogs(storage, config, plan, broker.id(), now).change(here);

@@ -45,6 +45,9 @@ public final class LayoutConversion {
     /** For an entry's row in the index, and for compacting the index. */
     private static final long ENTRY_OVERHEAD = 16;
 
+    /** Added to the reported shortfall, so that a resumed attempt does not fall short by a few partly used blocks. */
+    private static final long MARGIN = 1L << 20;
+
     private final StorageContext context;
     private final RocksSettings settings;
     private final DoubleConsumer progress;
@@ -199,8 +202,8 @@ public final class LayoutConversion {
 
     private StorageException noSpace(long missing, @Nullable Exception cause) {
         return new StorageException(
-                "not enough disk space to convert " + context.directory() + " from the legacy RocksDB layout: "
-                        + missing
+                "not enough disk space to convert " + context.directory() + " from the legacy RocksDB layout: about "
+                        + (missing + MARGIN)
                         + " more bytes are needed. No data was lost. Free up that much space or enlarge the disk, then try"
                         + " again; the conversion resumes where it stopped",
                 cause);
