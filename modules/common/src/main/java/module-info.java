@@ -3,9 +3,11 @@
  */
 module io.gokafka.common {
     requires transitive io.gokafka.api;
+    requires transitive java.logging;
     requires org.apache.commons.io;
     requires static org.jspecify;
 
+    exports io.gokafka.common.log;
     exports io.gokafka.common.text;
     exports io.gokafka.common.time;
 }

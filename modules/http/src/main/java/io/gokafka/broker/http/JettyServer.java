@@ -4,12 +4,12 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.config.FileErrors;
 import io.gokafka.api.security.Security;
+import io.gokafka.common.log.QuietLogs;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
-import java.util.logging.Logger;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
@@ -27,9 +27,6 @@ import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 final class JettyServer implements HttpServer {
     private static final System.Logger LOG = System.getLogger(JettyServer.class.getName());
 
-    /** Held, as the JDK forgets the level of a logger that nobody holds. */
-    private static final Logger JETTY_LOG = Logger.getLogger("org.eclipse.jetty");
-
     /** One thread accepts, one selects, and two work. */
     private static final int THREADS = 4;
 
@@ -40,9 +37,8 @@ final class JettyServer implements HttpServer {
     private static final int STOP_MILLIS = 2000;
 
     static {
-        if (JETTY_LOG.getLevel() == null) {
-            JETTY_LOG.setLevel(java.util.logging.Level.SEVERE); // Jetty warns about untrusted input, with no rate limit
-        }
+        // Jetty warns about untrusted input, with no rate limit.
+        QuietLogs.defaultLevel(java.util.logging.Level.SEVERE, "org.eclipse.jetty");
         JettyProperties.initializeJetty();
     }
 
@@ -115,7 +111,8 @@ final class JettyServer implements HttpServer {
         http.setSendDateHeader(false);
         http.setRequestHeaderSize(HttpLimits.MAX_HEAD_BYTES);
         http.setHeaderCacheSize(0); // a cache for each connection
-        // No path names a file. Each segment is decoded alone, and the name of a group may have any character.
+        // No path names a file. Each segment is decoded alone, and the name of a group may have any character except
+        // NUL, which Jetty rejects.
         http.setUriCompliance(UriCompliance.UNSAFE);
         // KnownHosts judges the header Host, and tells what to do.
         http.setHttpCompliance(HttpCompliance.RFC7230.with(

@@ -71,7 +71,7 @@ public final class MainChannel implements AutoCloseable {
             throws Exception {
         this.self = self;
         reachable = Set.of(self);
-        QuietLogs.apply();
+        JGroupsLogs.apply();
         RpcHeader.register();
         transport = BrokerStack.transport(bind, settings);
         OwnAddress own = new OwnAddress(

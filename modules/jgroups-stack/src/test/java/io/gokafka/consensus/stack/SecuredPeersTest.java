@@ -255,7 +255,7 @@ class SecuredPeersTest {
 
     private JChannel channel(String name, HostPort address, Map<BrokerId, HostPort> peers, DiscoveryFactory discovery)
             throws Exception {
-        QuietLogs.apply();
+        JGroupsLogs.apply();
         JGroupsSettings settings = JGroupsSettings.of(Settings.defaults(), security());
         QuietTcp tcp = BrokerStack.transport(address, settings);
         tcp.setSocketFactory(remembering(tcp.getSocketFactory()));

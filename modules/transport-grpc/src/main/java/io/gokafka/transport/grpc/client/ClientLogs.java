@@ -1,23 +1,16 @@
 package io.gokafka.transport.grpc.client;
 
-import java.util.List;
+import io.gokafka.common.log.QuietLogs;
 import java.util.logging.Level;
-import java.util.logging.Logger;
 
-/**
- * gRPC logs a stack trace for a host name that is unknown, which the caller is told anyway; Netty, that a machine without a network, as a
- * container may be, has no hardware address.
- */
+/** Silences library warnings that a client's user cannot act on. */
 final class ClientLogs {
-    /** Java forgets a logger, and its level, that nobody holds. */
-    private static final List<Logger> HELD = List.of(
-            Logger.getLogger("io.grpc.internal.ManagedChannelImpl"),
-            Logger.getLogger("io.netty.util.internal.MacAddressUtil"));
-
     private ClientLogs() {}
 
-    /** Sees to it, unless the operator has set a level. */
     static void install() {
-        HELD.stream().filter(logger -> logger.getLevel() == null).forEach(logger -> logger.setLevel(Level.SEVERE));
+        // gRPC logs a stack trace for an unknown host, which the caller also gets. Netty warns in a container without a
+        // MAC address.
+        QuietLogs.defaultLevel(
+                Level.SEVERE, "io.grpc.internal.ManagedChannelImpl", "io.netty.util.internal.MacAddressUtil");
     }
 }

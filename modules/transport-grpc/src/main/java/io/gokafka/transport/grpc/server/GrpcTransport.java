@@ -53,7 +53,7 @@ public final class GrpcTransport implements Transport {
     /** Binds all addresses or none, and serves. */
     public static GrpcTransport start(TransportContext context, ServerSettings settings) {
         settings.listeners().forEach(Listening::checkAdvertised);
-        QuietLogs.install();
+        ServerLogs.install();
         FileDescriptors.openClassesOf(GrpcTransport.class);
         GrpcTransport transport =
                 new GrpcTransport(settings.drainTimeout(), context.security().isRequired());
