@@ -44,10 +44,6 @@ module io.gokafka.kernel {
     exports io.gokafka.broker.tier;
     exports io.gokafka.broker.topic;
 
-    // The HTTP server's Json reads the components of records.
-    opens io.gokafka.broker.lifecycle to
-            io.gokafka.http;
-
     uses io.gokafka.broker.metadata.MetadataPart;
     uses io.gokafka.broker.topic.TopicSetting.Provider;
 }

@@ -9,9 +9,9 @@ module io.gokafka.feature.management {
 
     // The HTTP server's Json reads the components of records.
     opens io.gokafka.broker.feature.management.console to
-            io.gokafka.http;
+            com.google.gson;
     opens io.gokafka.broker.feature.management.stats to
-            io.gokafka.http;
+            com.google.gson;
 
     provides io.gokafka.broker.extension.BrokerFeature with
             io.gokafka.broker.feature.management.ManagementFeature;

@@ -6,7 +6,7 @@ module io.gokafka.feature.schema {
 
     // The HTTP server's Json reads the components of records.
     opens io.gokafka.broker.feature.schema.rest to
-            io.gokafka.http;
+            com.google.gson;
 
     provides io.gokafka.broker.extension.BrokerFeature with
             io.gokafka.broker.feature.schema.SchemaFeature;

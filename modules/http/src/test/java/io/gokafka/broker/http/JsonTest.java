@@ -23,7 +23,7 @@ class JsonTest {
 
     @Test
     void charactersThatMustBeEscapedAre() {
-        assertEquals("\"\\u0008\\\\b\\u000c\"\n", Json.of("\b\\b\f"));
+        assertEquals("\"\\b\\\\b\\f\\u009b\"\n", Json.of("\b\\b\f\u009b"));
         assertEquals("\"a\\\"b\\\\c\\n\\r\\t\\u0000\\u001f\\u2028\"\n", Json.of("a\"b\\c\n\r\t\0\u001f\u2028"));
     }
 
