@@ -83,7 +83,7 @@ public final class StatusHandler implements HttpHandler {
                         HttpAnswer.error(404, "not found; try /, /metrics, /health/live, /health/ready or /cluster"));
     }
 
-    /** Brokers that join, and commands, ask in HTTP/1.0 under whatever name they were given. They need no topics. */
+    /** Commands and the previous release's brokers ask in HTTP/1.0, under whatever name they were given. They get no topics. */
     private HttpAnswer cluster(HttpRequest request) throws InterruptedException {
         RequestContext client = new HttpLogin(security).observer(request);
         boolean isUnknown = HttpLogin.isAnonymous(client) && !hosts.admits(request);

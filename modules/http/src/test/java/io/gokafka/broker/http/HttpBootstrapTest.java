@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class HttpBootstrapTest {
     @Test
-    void addressesComeFromAStatusServer() throws IOException {
+    void addressesComeFromAStatusServer() throws Exception {
         try (HttpServer server = TestStatus.serve(TestStatus.ANY_PORT, new TestStatus(), Security.OFF)) {
             assertEquals(
                     Optional.of(List.of(HostPort.parse("[::1]:9092"), HostPort.parse("[::1]:9091"))),
@@ -30,7 +30,7 @@ class HttpBootstrapTest {
     }
 
     @Test
-    void portThatSpeaksHttp2IsNoStatusServer() throws IOException {
+    void portThatSpeaksHttp2IsNoStatusServer() throws Exception {
         byte[] settingsFrame = {0, 0, 0, 4, 0, 0, 0, 0, 0};
 
         // It would keep the connection open: the first bytes must be enough.
@@ -38,16 +38,27 @@ class HttpBootstrapTest {
     }
 
     @Test
-    void otherWebServersAndBrokenOnesAreNoStatusServers() throws IOException {
+    void otherWebServersAndBrokenOnesAreNoStatusServers() throws Exception {
         assertEquals(Optional.empty(), answerOf(ascii("HTTP/1.1 404 Not Found\r\n\r\nnode1 a:1\n"), true));
-        assertEquals(Optional.empty(), answerOf(ascii("HTTP/1.1 200 OK\r\n\r\n<html>hello</html>"), true));
+        assertEquals(
+                Optional.empty(),
+                answerOf(ascii("HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n\r\n<html>hello</html>"), true));
         assertEquals(Optional.empty(), answerOf(ascii("HTTP/1.1 200 OK\r\n"), true));
-        assertEquals(Optional.empty(), answerOf(ascii("hello\n"), false));
+        assertEquals(Optional.empty(), answerOf(ascii("SSH-2.0-OpenSSH\r\n"), false));
         assertEquals(Optional.empty(), answerOf(new byte[0], true));
     }
 
     @Test
-    void silentPortCostsNoMoreThanTheTimeout() throws IOException {
+    void redirectIsNotFollowed() throws Exception {
+        try (HttpServer server = TestStatus.serve(TestStatus.ANY_PORT, new TestStatus(), Security.OFF)) {
+            String redirect =
+                    "HTTP/1.1 302 Found\r\nLocation: http://" + server.boundAddress() + "/cluster?format=text\r\n\r\n";
+            assertEquals(Optional.empty(), answerOf(ascii(redirect), true));
+        }
+    }
+
+    @Test
+    void silentPortCostsNoMoreThanTheTimeout() throws Exception {
         long start = System.nanoTime();
 
         assertThrows(SocketTimeoutException.class, () -> answerOf(new byte[0], false));
@@ -56,7 +67,7 @@ class HttpBootstrapTest {
     }
 
     @Test
-    void portThatNothingListensOnFailsAndUnknownHostIsEmpty() throws IOException {
+    void portThatNothingListensOnFailsAndUnknownHostIsEmpty() throws Exception {
         int port;
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
@@ -71,7 +82,7 @@ class HttpBootstrapTest {
     }
 
     /** Asks a server that answers with these bytes, and then closes the connection or keeps it. */
-    private static Optional<List<HostPort>> answerOf(byte[] bytes, boolean closes) throws IOException {
+    private static Optional<List<HostPort>> answerOf(byte[] bytes, boolean closes) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> serve(server, bytes, closes));
             return HttpBootstrap.ask(new HostPort("127.0.0.1", server.getLocalPort()), "grpc", Optional.empty());

@@ -91,7 +91,7 @@ final class ClusterCheck {
         });
     }
 
-    private List<HostPort> targets(HostPort address) throws SocketTimeoutException {
+    private List<HostPort> targets(HostPort address) throws InterruptedException, SocketTimeoutException {
         try {
             return HttpBootstrap.ask(address, transport, tls).orElse(List.of(address));
         } catch (ConnectException _) {
