@@ -7,7 +7,6 @@ import io.gokafka.api.security.Session;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +33,6 @@ final class ClientConnection implements HttpRequest.Peer {
     private final SocketChannel channel;
     private final Admission admission;
     private final HeaderLines lines = new HeaderLines();
-    private final RequestTarget target = new RequestTarget();
     private final long acceptedNanos = System.nanoTime();
     private final AtomicLong bytes = new AtomicLong(); // since the last login of a request
     private volatile @Nullable SSLEngine tls;
@@ -73,19 +71,6 @@ final class ClientConnection implements HttpRequest.Peer {
         return lines;
     }
 
-    RequestTarget target() {
-        return target;
-    }
-
-    /** Reads plain text for Jetty's parser. */
-    int fill(ByteBuffer buffer, HeaderLines.Source source) throws IOException {
-        int count = lines.fill(buffer, source);
-        if (count > 0) {
-            target.hidePath(buffer.slice(buffer.limit() - count, count));
-        }
-        return count;
-    }
-
     /** Who has sent the current request; empty text before its login. */
     String user() {
         return user;
@@ -100,7 +85,6 @@ final class ClientConnection implements HttpRequest.Peer {
 
     void encryptedBy(SSLEngine engine) {
         tls = engine;
-        target.expectRequest();
     }
 
     /** Runs a step of the TLS handshake later. The wait for a thread is not the client's fault, so only the guard's deadline counts it. */
@@ -171,7 +155,6 @@ final class ClientConnection implements HttpRequest.Peer {
     /** The next request has to come in time. A client that was told to close gets a moment to do so. */
     synchronized void answered(boolean stays) {
         worker = null;
-        target.expectRequest();
         mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
     }
 

@@ -35,7 +35,7 @@ final class ClientEndPoint extends SocketChannelEndPoint {
 
     @Override
     public int fill(ByteBuffer buffer) throws IOException {
-        return client.tls().isPresent() ? fillInTurn(buffer) : client.fill(buffer, this::fillInTurn);
+        return client.tls().isPresent() ? fillInTurn(buffer) : client.lines().fill(buffer, this::fillInTurn);
     }
 
     private int fillInTurn(ByteBuffer buffer) throws IOException {

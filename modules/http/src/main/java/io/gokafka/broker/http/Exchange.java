@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.QuietException;
 import org.eclipse.jetty.server.Request;
@@ -51,12 +52,11 @@ final class Exchange {
         for (HttpField field : from.getHeaders()) {
             headers.putIfAbsent(field.getLowerCaseName(), Objects.requireNonNullElse(field.getValue(), ""));
         }
-        String[] target =
-                clientOf(from).target().pathAndQuery(from.getHttpURI()).split("\\?", 2);
+        HttpURI target = from.getHttpURI();
         return new HttpRequest(
                 from.getMethod(),
-                target[0],
-                target.length == 2 ? target[1] : "",
+                Objects.requireNonNullElse(target.getPath(), ""),
+                Objects.requireNonNullElse(target.getQuery(), ""),
                 from.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0,
                 headers,
                 body,

@@ -111,7 +111,9 @@ final class TlsConnections extends AbstractConnectionFactory implements Connecti
                 @Override
                 public int fill(ByteBuffer buffer) throws IOException {
                     // Jetty also fills an empty buffer, to go on with a handshake while it writes.
-                    return buffer.capacity() == 0 ? super.fill(buffer) : handshake.client.fill(buffer, super::fill);
+                    return buffer.capacity() == 0
+                            ? super.fill(buffer)
+                            : handshake.client.lines().fill(buffer, super::fill);
                 }
             };
         }

@@ -309,19 +309,11 @@ class HttpServerTest {
     }
 
     @Test
-    void pathsMayHaveANulOrABadEscapeAndBodiesStayAsTheyAre() throws IOException {
-        Socket socket = open();
-        String body = "GET /names/%00 HTTP/1.1";
-        String echo = RawHttp.request("POST /echo", "Content-Length: " + body.length(), "Expect: 100-continue");
-        for (int i = 0; i < 2; i++) {
-            assertEquals(
-                    "[names, a\0b, 100%, %zz, .., .., ..] {a=1}",
-                    RawHttp.body(RawHttp.ask(socket, RawHttp.request("GET /names/a%00b/100%/%zz/../../..?a=1"))));
-            assertEquals("HTTP/1.1 100 Continue", RawHttp.status(RawHttp.ask(socket, echo)));
-            assertEquals(body, RawHttp.body(RawHttp.ask(socket, body)));
-            assertEquals("ok\n", RawHttp.body(RawHttp.ask(socket, RawHttp.request("GET /health/live"))));
-            assertEquals(
-                    "HTTP/1.1 404 Not Found", RawHttp.status(RawHttp.ask(socket, RawHttp.request("GET /?cluster"))));
+    void pathWithANulOrABadEscapeIsRejectedWithAnExplanation() throws IOException {
+        for (String path : List.of("/names/a%00b", "/names/100%", "/names/%zz", "/names/../..")) {
+            String response = RawHttp.get(address, path);
+            assertEquals("HTTP/1.1 400 Bad Request", RawHttp.status(response), path);
+            assertTrue(response.contains("a path must encode a percent sign as %25"), response);
         }
     }
 

@@ -165,9 +165,10 @@ class HttpsTest {
     }
 
     @Test
-    void pathMayHaveANul() throws Exception {
+    void bootstrapUsesTlsWithoutMatchingTheHostName() throws Exception {
         assertEquals(
-                "[names, \0] {}", RawHttp.body(RawHttp.ask(connect(List.of()), RawHttp.request("GET /names/%00"))));
+                Optional.of(List.of(HostPort.parse("[::1]:9092"), HostPort.parse("[::1]:9091"))),
+                HttpBootstrap.ask(address, "grpc", status.security.tls()));
     }
 
     @Test
