@@ -84,7 +84,11 @@ class HttpBootstrapTest {
     /** Asks a server that answers with these bytes, and then closes the connection or keeps it. */
     private static Optional<List<HostPort>> answerOf(byte[] bytes, boolean closes) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> serve(server, bytes, closes));
+            Thread.ofVirtual().start(() -> {
+                while (!server.isClosed()) { // the client retries once if it gets no response
+                    serve(server, bytes, closes);
+                }
+            });
             return HttpBootstrap.ask(new HostPort("127.0.0.1", server.getLocalPort()), "grpc", Optional.empty());
         }
     }
