@@ -7,7 +7,7 @@ module io.gokafka.feature.management {
     requires java.management;
     requires static org.jspecify;
 
-    // The HTTP server's Json reads the components of records.
+    // Gson reads the components of records.
     opens io.gokafka.broker.feature.management.console to
             com.google.gson;
     opens io.gokafka.broker.feature.management.stats to

@@ -4,7 +4,7 @@ module io.gokafka.feature.schema {
     requires io.gokafka.kernel;
     requires static org.jspecify;
 
-    // The HTTP server's Json reads the components of records.
+    // Gson reads the components of records.
     opens io.gokafka.broker.feature.schema.rest to
             com.google.gson;
 
