@@ -6,6 +6,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.record.RecordBatch;
+import io.gokafka.api.request.CheckPrefixLimits;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
 import io.gokafka.api.request.CreateTopic;
@@ -17,6 +18,7 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
+import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.Fetch;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
@@ -66,6 +68,9 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
     private final Map<Class<?>, Function<Request<?>, Response>> scripted = new HashMap<>();
     private final List<Request<?>> asked = new ArrayList<>();
     private final List<BrokerId> voters = new ArrayList<>(List.of(ID));
+    private Function<Request<?>, Response> fallback = request -> {
+        throw new RequestException(ErrorCode.UNSUPPORTED, "not by this fake: " + request);
+    };
     private boolean down;
     private Optional<BrokerId> metadataLeader = Optional.of(ID);
 
@@ -100,6 +105,12 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
     /** What it answers to requests of a kind, before anything else. */
     <T extends Request<?>> FakeCluster answering(Class<T> kind, Function<T, Response> answer) {
         scripted.put(kind, request -> answer.apply(kind.cast(request)));
+        return this;
+    }
+
+    /** Sets the response to requests that this fake does not implement. */
+    FakeCluster otherwise(Function<Request<?>, Response> response) {
+        fallback = response;
         return this;
     }
 
@@ -193,14 +204,15 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
             case FetchOffsets fetch -> new FetchOffsets.Result(offsets(fetch.group()));
             case CommitOffsets commit -> commit(commit);
             case DescribeBroker() ->
-                new DescribeBroker.Result(BROKER, "1.2.3", List.of("file 1"), Duration.ofHours(30), 2, 1, 1_500_000);
+                new DescribeBroker.Result(BROKER, "1.2.3", List.of("file 1"), Duration.ofHours(30), 2, 1, 1_500_000, List.of(new Feature(Feature.LEVEL, 19, 20, 19)));
             case DescribeLogs _ -> new DescribeLogs.Result("/data/logs", 4_000_000, 1_000_000, List.of());
             case DescribeConfig _ -> new DescribeConfig.Result(List.of());
-            case ListReassignments _ -> new ListReassignments.Result(List.of());
+            case CheckPrefixLimits _ -> new CheckPrefixLimits.Result(Optional.empty());
+case ListReassignments _ -> new ListReassignments.Result(List.of());
             case RemoveBroker(BrokerId id, var _) ->
                 throw new RequestException(
                         ErrorCode.UNKNOWN_BROKER, "broker '" + id + "' is no member; members are node1");
-            default -> throw new RequestException(ErrorCode.UNSUPPORTED, "not by this fake: " + request);
+            default -> fallback.apply(request);
         };
     }
 

@@ -188,15 +188,7 @@ class SchemaCommandsTest {
                 sent.schema().metadata());
     }
 
-    @Test
-    void anImportSaysThatAnEarlierBrokerHasDroppedGuidsAndMetadata() throws IOException {
-        var _ = sourceWithGuid();
 
-        Shell.Result result = importWith("basic.auth.user.info=ann:secret");
-
-        assertEquals(0, result.code(), result.out());
-        assertTrue(result.out().contains("GUIDs and metadata were skipped"), result.out());
-    }
 
     private UUID sourceWithGuid() {
         UUID guid = new UUID(1, 2);

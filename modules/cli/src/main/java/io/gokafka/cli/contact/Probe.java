@@ -8,8 +8,7 @@ import java.util.function.BiFunction;
 final class Probe {
     private static final Duration FIRST_TIMEOUT = Duration.ofMillis(700);
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
-    private static final int DEFAULT_KAFKA_PORT = 29_092;
-    private static final int DEFAULT_GRPC_PORT = 9092;
+    
 
     private final HostPort address;
     private final boolean hasTls;
@@ -32,7 +31,7 @@ final class Probe {
     Finding look() {
         Finding finding = switch (at(address)) {
             case Finding.Redirect(HostPort grpc) -> follow(grpc);
-            case Finding.Closing closing -> orDefaultPort(closing);
+            
             case Finding other -> other;
         };
         if (finding instanceof Finding.Silent && timeout.compareTo(MAX_TIMEOUT) < 0) {
@@ -61,16 +60,7 @@ final class Probe {
         };
     }
 
-    /**
-     * In earlier versions, a Kafka port with TLS closes the connection without a signpost. The client.properties of those versions
-     * name the default Kafka port, and the certificate then shows whether the default gRPC port belongs to that cluster.
-     */
-    private Finding orDefaultPort(Finding.Closing closing) {
-        if (!hasTls || address.port() != DEFAULT_KAFKA_PORT) {
-            return closing;
-        }
-        return at(new HostPort(address.host(), DEFAULT_GRPC_PORT)) instanceof Finding.Broker broker ? broker : closing;
-    }
+
 
     private Finding at(HostPort port) {
         return ports.apply(port, timeout);

@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
  * that exits. The chart takes the status 410 as proof that the pod may be dropped.
  */
 final class RemovedBroker implements HttpHandler {
-    /** Has no prefix {@code GOKAFKA_}: the chart also runs earlier images, which refuse an unknown variable with that prefix. */
+    /** Has no {@code GOKAFKA_} prefix, because such variables are read as settings. */
     static final String VARIABLE = "IDLE_AFTER_REMOVAL";
 
     private static final String ADVICE =

@@ -84,9 +84,8 @@ public final class RecordDecoder {
         } catch (SchemaException e) {
             return remember(schema, "cannot read schema " + schema + ": " + e.getMessage());
         } catch (RequestException e) {
-            boolean isEarlyGuid =
-                    e.code() == ErrorCode.UNSUPPORTED && schema.guid().isPresent();
-            if (e.code() != ErrorCode.UNKNOWN_SCHEMA && e.code() != ErrorCode.SUBJECT_DENIED && !isEarlyGuid) {
+            
+            if (e.code() != ErrorCode.UNKNOWN_SCHEMA && e.code() != ErrorCode.SUBJECT_DENIED ) {
                 throw e;
             }
             return remember(schema, String.valueOf(e.getMessage()));

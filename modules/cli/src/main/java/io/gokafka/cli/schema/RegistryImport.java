@@ -45,8 +45,7 @@ public final class RegistryImport {
 
     private final List<String> problems = new ArrayList<>();
 
-    /** Why this cluster takes no GUIDs and no metadata. */
-    private Optional<String> tooOld = Optional.empty();
+    
 
     private int imported;
     private int deleted;
@@ -84,7 +83,7 @@ public final class RegistryImport {
                     + " To import those too, rerun the import with credentials that can read all subjects");
         }
         return new ImportReport(
-                imported, copied.size() - imported, deleted, settings.changed(), notes(), List.copyOf(problems));
+                imported, copied.size() - imported, deleted, settings.changed(), source.notes(), List.copyOf(problems));
     }
 
     /** Whether this import has put a subject into mode {@code IMPORT}. */
@@ -92,12 +91,7 @@ public final class RegistryImport {
         return settings.hasBegun();
     }
 
-    private List<String> notes() {
-        List<String> notes = new ArrayList<>(source.notes());
-        tooOld.ifPresent(why -> notes.add(
-                "GUIDs and metadata were skipped; rerun the import to add them. The cluster reported: " + why));
-        return notes;
-    }
+
 
     private static SchemaName.Version nameOf(Version version) {
         return new SchemaName.Version(version.subject(), version.version());
@@ -138,25 +132,8 @@ public final class RegistryImport {
     }
 
     private void register(Version version) {
-        if (tooOld.isEmpty()) {
-            try {
-                var _ = target.register(new RegisterSchema(
-                        version.subject(), version.schema(), false, version.id(), version.version(), version.guid()));
-                return;
-            } catch (RequestException e) {
-                if (e.code() != ErrorCode.UNSUPPORTED) {
-                    throw e;
-                }
-                tooOld = Optional.of(e.failure().message());
-            }
-        }
-        var _ = target.register(new RegisterSchema(
-                version.subject(),
-                version.schema().withMetadata(SchemaMetadata.NONE),
-                false,
-                version.id(),
-                version.version()));
-    }
+ var _ = target.register(new RegisterSchema(version.subject(), version.schema(), false, version.id(), version.version(), version.guid()));
+}
 
     private Optional<String> obstacle(Version version) {
         if (version.id() < 1 || version.version() < 1) {

@@ -39,14 +39,7 @@ class ProbeTest {
         assertInstanceOf(Finding.OtherProtocol.class, look("a:1", false));
     }
 
-    @Test
-    void silentKafkaPortOfAnEarlierVersionLeadsToTheDefaultPortOnlyWithTls() {
-        ports.put(HostPort.parse("a:29092"), new Finding.Closing("closes"));
-        Finding broker = broker("a:9092", true);
 
-        assertEquals(broker, look("a:29092", true));
-        assertInstanceOf(Finding.Closing.class, look("a:29092", false));
-    }
 
     @Test
     void brokerThatNeedsSecondsForEachAnswerIsFound() {

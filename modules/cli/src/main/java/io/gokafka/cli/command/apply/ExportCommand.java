@@ -192,8 +192,7 @@ public final class ExportCommand implements Command {
     }
 
     private static List<Manifest.Limits> limits(GokafkaClient client, PrintStream err) {
-        try {
-            List<DescribePrefixLimits.Prefix> prefixes = client.access().prefixLimits();
+        List<DescribePrefixLimits.Prefix> prefixes = client.access().prefixLimits();
             prefixes.stream()
                     .flatMap(each -> each.violations().stream())
                     .forEach(text ->
@@ -201,12 +200,7 @@ public final class ExportCommand implements Command {
             return prefixes.stream()
                     .map(each -> new Manifest.Limits(NO_FILE, each.prefix(), each.limits()))
                     .toList();
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNSUPPORTED) {
-                throw e;
-            }
-            return List.of(); // an earlier version has no limits
-        }
+        
     }
 
     private static List<Manifest.Quota> quotas(GokafkaClient client) {

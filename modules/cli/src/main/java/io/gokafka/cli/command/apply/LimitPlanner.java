@@ -8,7 +8,7 @@ import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.command.queues.QueueSetup;
-import io.gokafka.cli.command.shared.LimitCheck;
+import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.LimitText;
 import io.gokafka.cli.manifest.Manifest;
@@ -112,11 +112,11 @@ record LimitPlanner(PlanContext context) {
         List<CheckPrefixLimits.Topic> topics =
                 planned.values().stream().map(Planned::topic).toList();
         try {
-            return LimitCheck.violation(context.client(), changes, topics).map(found -> {
+            return new ClientAccess(context.client()).limitViolation( changes, topics).map(found -> {
                 String problem =
                         Objects.requireNonNull(planned.get(found.topic())).place() + ": " + found.message();
                 if (changes.isEmpty()
-                        || LimitCheck.violation(context.client(), List.of(), topics)
+                        || new ClientAccess(context.client()).limitViolation( List.of(), topics)
                                 .isPresent()) {
                     throw CliException.failed(problem + "; nothing was changed");
                 }

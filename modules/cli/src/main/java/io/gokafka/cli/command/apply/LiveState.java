@@ -72,13 +72,13 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
                 .collect(Collectors.toSet());
     }
 
-    /** None if the cluster is too old to tell, or does not tell this user. */
+    /** Empty if security is disabled or this user may not see them. */
     DescribeRevocations.Result revocations() {
         try {
             return client.ask(new DescribeRevocations());
         } catch (RequestException e) {
             return switch (e.code()) {
-                case UNSUPPORTED, SECURITY_DISABLED, CLUSTER_DENIED ->
+                case  SECURITY_DISABLED, CLUSTER_DENIED ->
                     new DescribeRevocations.Result(List.of(), List.of());
                 default -> throw e;
             };

@@ -76,7 +76,7 @@ record PlanContext(LiveState live, ConnectionOptions connection, ApplyOptions op
                 case CLUSTER_DENIED ->
                     remarks.cannotCheck("you do not have permission to read the cluster's " + section
                             + ", so --prune cannot report which ones would be kept");
-                case SECURITY_DISABLED, UNSUPPORTED -> {}
+                case SECURITY_DISABLED -> {}
                 default -> throw e;
             }
             return Map.of();

@@ -82,7 +82,7 @@ public final class BrokersListCommand extends ClientCommand {
     private static Table table(Metadata.Result cluster, FeatureLevels levels) {
         List<String> headings =
                 new ArrayList<>(List.of("ID", "NODE ID", "ALIVE", "LEAVING", "METADATA", "LEADERS", "REPLICAS"));
-        if (levels.areTold()) {
+        if (levels.areKnown()) {
             headings.addAll(List.of("FEATURE LEVEL", "MAX LEVEL"));
         }
         if (hasRacks(cluster)) {
@@ -103,7 +103,7 @@ public final class BrokersListCommand extends ClientCommand {
                 role(cluster, broker),
                 leads(cluster, broker),
                 replicas(cluster, broker)));
-        if (levels.areTold()) {
+        if (levels.areKnown()) {
             cells.add(levels.used());
             cells.add(levels.known(broker.id()).map(String::valueOf).orElse(""));
         }

@@ -136,7 +136,7 @@ public final class BrokersThrottleCommand extends ClientCommand {
         if (rates.throttles().contains(rates.setFor(Optional.empty()))) {
             return "cluster";
         }
-        return rates.configured() == Long.MAX_VALUE ? "unfinished upgrade" : "move-rate";
+        return "move-rate";
     }
 
     private static String text(long rate) {

@@ -8,9 +8,9 @@ import java.util.Optional;
 
 /** The feature levels of a cluster and its brokers, as those that answered say. */
 record FeatureLevels(List<DescribeBroker.Result> brokers) {
-    /** Whether there is a broker that knows of levels. */
-    boolean areTold() {
-        return brokers.stream().anyMatch(b -> b.feature(Feature.LEVEL).isPresent());
+    /** False if no broker responded, or the user may not describe the cluster. */
+    boolean areKnown() {
+        return !brokers.isEmpty();
     }
 
     /** What the cluster uses; one that has not heard of it yet does not count. */
@@ -36,6 +36,6 @@ record FeatureLevels(List<DescribeBroker.Result> brokers) {
         return brokers.stream()
                 .filter(b -> b.info().id().equals(id))
                 .findFirst()
-                .map(b -> b.feature(Feature.LEVEL).map(Feature::newest).orElse(0));
+                .flatMap(b -> b.feature(Feature.LEVEL)).map(Feature::newest);
     }
 }

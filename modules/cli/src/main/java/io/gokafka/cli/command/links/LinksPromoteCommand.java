@@ -108,7 +108,7 @@ public final class LinksPromoteCommand implements Command {
                 : topic.state() == DescribeLinks.State.PROMOTED && (force || !topic.needsOperator());
     }
 
-    /** Does not wait for a promotion that only an operator can help. An earlier version tells that by a stopped partition. */
+    /** Does not wait for a promotion that needs an operator, as one with a stopped partition always does. */
     private List<String> waitsFor(List<DescribeLinks.Topic> now) {
         return now.stream()
                 .filter(topic -> topic.state() == DescribeLinks.State.PROMOTING)

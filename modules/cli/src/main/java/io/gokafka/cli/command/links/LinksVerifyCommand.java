@@ -5,8 +5,6 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.CopyStatus;
 import io.gokafka.api.request.DescribeLinks;
-import io.gokafka.api.request.ErrorCode;
-import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.VerifyCopy;
 import io.gokafka.api.request.VerifyLink;
 import io.gokafka.cli.command.shared.Command;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /** Compares a link's topics and state with their source. Fails unless this cluster has all that the source had when the command began. */
 @Declaration(
@@ -70,7 +67,7 @@ public final class LinksVerifyCommand implements Command {
         Map<TopicPartition, VerifyCopy.Result> results = new TreeMap<>();
         VerifyLink.Result state;
         try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
-            state = compareState(client, name);
+            state = client.links().verify(name, LinkOptions.list(topics));
             problems.addAll(state.missing());
             DescribeLinks.Link link = wait.until(
                     () -> client.links().describe(name),
@@ -92,32 +89,7 @@ public final class LinksVerifyCommand implements Command {
         return isEqual && problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** Brokers of an earlier version compare only records, up to the copies' own ends. */
-    private VerifyLink.Result compareState(GokafkaClient client, String name) {
-        try {
-            return client.links().verify(name, LinkOptions.list(topics));
-        } catch (RequestException e) {
-            if (e.code() != ErrorCode.UNSUPPORTED) {
-                throw e;
-            }
-        }
-        List<DescribeLinks.Topic> wanted = client.links().describe(name).topics().stream()
-                .filter(topic -> LinkOptions.matching(topics).test(topic.name()))
-                .filter(topic -> topic.state() != DescribeLinks.State.PROMOTED)
-                .toList();
-        return new VerifyLink.Result(
-                wanted.stream()
-                        .flatMap(topic -> IntStream.range(0, topic.partitionCount())
-                                .mapToObj(partition -> new VerifyLink.End(topic.name(), partition, 0)))
-                        .toList(),
-                0,
-                List.of(),
-                wanted.stream()
-                        .filter(topic -> topic.state() == DescribeLinks.State.NOT_COPIED)
-                        .map(topic -> "topic " + topic.name() + " is not being copied: " + topic.note())
-                        .toList(),
-                List.of("Brokers running an older version do not copy queues or schemas, and compare only records."));
-    }
+
 
     /** The partitions that lack records of the source. A stopped partition is a problem, and is not waited for. */
     private static List<String> behind(VerifyLink.Result state, DescribeLinks.Link link, boolean withStopped) {

@@ -18,8 +18,8 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.cli.command.groups.ShareGroups;
+import io.gokafka.cli.command.shared.ClientAccess;
 import io.gokafka.cli.command.shared.JobTopics;
-import io.gokafka.cli.command.shared.LimitCheck;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.QueueKeys;
@@ -73,7 +73,7 @@ public final class QueueSetup {
 
     /** What the checks have found. {@code listing} is the change that names the topics. */
     public record Checked(
-            boolean isNew, String topic, Map<String, String> settings, List<Change> changes, List<Change> listing) {
+            boolean isNew, String topic, Map<String, String> settings, List<Change> changes, Change listing) {
         /** The topic of the jobs and the dead-letter topic, as far as the limits of prefixes look at new topics. */
         public List<CheckPrefixLimits.Topic> newTopics(String jobs, int partitions) {
             return List.of(
@@ -89,7 +89,7 @@ public final class QueueSetup {
 
         /** The group's settings that the set-up writes. */
         public List<Change> allChanges() {
-            return Stream.concat(changes.stream(), listing.stream()).toList();
+            return Stream.concat(changes.stream(), Stream.of(listing)).toList();
         }
     }
 
@@ -101,11 +101,7 @@ public final class QueueSetup {
                     "'" + Texts.printable(group) + "' is a consumer group; choose another name for the queue");
         }
         List<DescribeConfig.Entry> before = client.groups().settings(group);
-        // An earlier version would only call the setting unknown.
-        if (given.containsKey(QueueKeys.ORDERING) && !valuesOf(before).containsKey(QueueKeys.ORDERING)) {
-            throw CliException.failed("key-ordered queues require feature level 18; upgrade all brokers and try again."
-                    + " If hold-feature-level is set, also run 'gokafka brokers raise-level'");
-        }
+        
         SequencedSet<String> topics = type.isEmpty() ? new LinkedHashSet<>() : topicsOf(valuesOf(before));
         String topic = TargetOptions.checkedTopic(named.orElse(topics.isEmpty() ? group : topics.getFirst()));
         if (!topics.contains(topic)) {
@@ -132,9 +128,7 @@ public final class QueueSetup {
         List<Change> changes = changed.entrySet().stream()
                 .map(each -> set(each.getKey(), each.getValue()))
                 .toList();
-        // Earlier versions lack the setting.
-        List<Change> listing =
-                settings.containsKey(TOPICS) ? List.of(set(TOPICS, String.join(",", topics))) : List.of();
+        Change listing = set(TOPICS, String.join(",", topics));
 
         return new Checked(type.isEmpty(), topic, settings, changes, listing);
     }
@@ -184,9 +178,7 @@ public final class QueueSetup {
             }
         }
         // Last, so that the brokers do not give the group its offsets before the reset above.
-        if (!queue.listing().isEmpty()) {
-            client.groups().alterSettings(group, queue.listing());
-        }
+        client.groups().alterSettings(group, List.of(queue.listing()));
         return new Result(queue.isNew(), topic, settings, warnings);
     }
 
@@ -210,7 +202,7 @@ public final class QueueSetup {
         List<CheckPrefixLimits.Topic> missing = queue.newTopics(queue.topic(), partitions).stream()
                 .filter(each -> find(each.name()).isEmpty())
                 .toList();
-        LimitCheck.violation(client, List.of(), missing).ifPresent(found -> {
+        new ClientAccess(client).limitViolation(List.of(), missing).ifPresent(found -> {
             throw CliException.failed(found.message()
                     + "; nothing was changed. To use different settings, create the topic before the queue");
         });
@@ -259,7 +251,7 @@ public final class QueueSetup {
         return changed;
     }
 
-    /** The default holds when the brokers do not tell their settings to this user, or are too old to. */
+    /** Assumes the default if this user may not read the brokers' settings. */
     private String deadLetterPrefix() {
         String usual = "dlq.";
         try {
@@ -270,7 +262,7 @@ public final class QueueSetup {
                             .getOrDefault("dead-letter-topic-prefix", usual))
                     .orElse(usual);
         } catch (RequestException e) {
-            if (e.code() != ErrorCode.CLUSTER_DENIED && e.code() != ErrorCode.UNSUPPORTED) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED ) {
                 throw e;
             }
             return usual;

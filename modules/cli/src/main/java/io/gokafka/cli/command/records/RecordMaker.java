@@ -38,7 +38,7 @@ record RecordMaker(TargetOptions.Target target, Supplier<List<Header>> headers, 
      * The record of a JSON line. The common headers follow the line's own.
      *
      * @param keepsPartition whether the line's partition is used, if it names one
-     * @throws IllegalArgumentException for a tombstone that would get a due time; an earlier broker would drop it
+     * @throws IllegalArgumentException for a tombstone that would get a due time
      */
     ProducerRecord make(JsonRecord line, boolean keepsPartition) {
         List<Header> common = headers.get();

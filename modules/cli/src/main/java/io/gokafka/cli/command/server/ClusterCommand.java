@@ -210,7 +210,7 @@ public final class ClusterCommand implements Command {
                 .toList();
     }
 
-    /** A port that the user has named must be free. The default gives way, as the command worked without the port in earlier versions. */
+    /** An explicit port must be free. Without one, the first free ports are used, so that a busy default does not prevent the start. */
     private List<Node> withRegistry(List<Node> nodes, Settings common) {
         if (registryPort == null) {
             // Clusters with different HTTP ports begin their search at different ports, as they may start at the same

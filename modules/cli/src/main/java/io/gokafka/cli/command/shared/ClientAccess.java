@@ -2,6 +2,7 @@ package io.gokafka.cli.command.shared;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.TopicPartition;
+import io.gokafka.api.request.AlterPrefixLimits;
 import io.gokafka.api.request.CheckPrefixLimits;
 import io.gokafka.api.request.DescribeLogs;
 import io.gokafka.api.request.ErrorCode;
@@ -54,7 +55,7 @@ public final class ClientAccess implements ClusterAccess {
         this.onDeniedChange = onDeniedChange;
     }
 
-    /** {@link #validate} then passes over the present limits of prefixes. For a caller that changes those limits first, and has made a {@link LimitCheck}. */
+    /** Makes {@link #validate} ignore the current prefix limits, for a caller that changes them first and has checked {@link #limitViolation}. */
     public ClientAccess ignoringLimits() {
         return new ClientAccess(client, onDeniedChange, true);
     }
@@ -104,6 +105,11 @@ public final class ClientAccess implements ClusterAccess {
         }
         Long bytes = sizes.get(partition);
         return bytes == null ? OptionalLong.empty() : OptionalLong.of(bytes);
+    }
+
+    /** Checks whether the topics would fit their prefixes' limits after the changes, before a command creates any of them. */
+    public Optional<CheckPrefixLimits.Violation> limitViolation(List<AlterPrefixLimits> changes, List<CheckPrefixLimits.Topic> topics) {
+        return topics.isEmpty() ? Optional.empty() : client.ask(new CheckPrefixLimits(changes, topics)).violation();
     }
 
     /** What new settings would delete now. */

@@ -75,7 +75,7 @@ public record OrderWarnings(GokafkaClient client) {
             return warnings.get();
         } catch (RequestException e) {
             return switch (e.code()) {
-                case GROUP_DENIED, UNKNOWN_GROUP, UNSUPPORTED -> List.of();
+                case GROUP_DENIED, UNKNOWN_GROUP -> List.of();
                 default -> unknown(e);
             };
         } catch (OperationTimeoutException e) {

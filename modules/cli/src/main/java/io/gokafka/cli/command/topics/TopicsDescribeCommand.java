@@ -90,7 +90,7 @@ public final class TopicsDescribeCommand extends ClientCommand {
         }
     }
 
-    /** Brokers of earlier versions do not know the request, and have no tiered topic. */
+    /** Skips the request for a topic that is not tiered. */
     private static DescribeTiering.Result tiering(GokafkaClient client, Metadata.Topic topic) {
         return TieringViews.isTiered(topic)
                 ? client.tiering().describe(topic.name())

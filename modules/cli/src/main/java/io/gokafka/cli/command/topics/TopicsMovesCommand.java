@@ -41,7 +41,7 @@ public final class TopicsMovesCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** The list is right without the progress, which a broker of an earlier version does not tell. */
+    /** Progress is optional: the list is still correct if the status is denied or times out. */
     private static Optional<DescribeStatus.Result> statusWithMoves(GokafkaClient client) {
         try {
             return Optional.of(client.brokers().status())
