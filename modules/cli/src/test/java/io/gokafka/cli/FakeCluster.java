@@ -204,11 +204,19 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
             case FetchOffsets fetch -> new FetchOffsets.Result(offsets(fetch.group()));
             case CommitOffsets commit -> commit(commit);
             case DescribeBroker() ->
-                new DescribeBroker.Result(BROKER, "1.2.3", List.of("file 1"), Duration.ofHours(30), 2, 1, 1_500_000, List.of(new Feature(Feature.LEVEL, 19, 20, 19)));
+                new DescribeBroker.Result(
+                        BROKER,
+                        "1.2.3",
+                        List.of("file 1"),
+                        Duration.ofHours(30),
+                        2,
+                        1,
+                        1_500_000,
+                        List.of(new Feature(Feature.LEVEL, 19, 20, 19)));
             case DescribeLogs _ -> new DescribeLogs.Result("/data/logs", 4_000_000, 1_000_000, List.of());
             case DescribeConfig _ -> new DescribeConfig.Result(List.of());
             case CheckPrefixLimits _ -> new CheckPrefixLimits.Result(Optional.empty());
-case ListReassignments _ -> new ListReassignments.Result(List.of());
+            case ListReassignments _ -> new ListReassignments.Result(List.of());
             case RemoveBroker(BrokerId id, var _) ->
                 throw new RequestException(
                         ErrorCode.UNKNOWN_BROKER, "broker '" + id + "' is no member; members are node1");

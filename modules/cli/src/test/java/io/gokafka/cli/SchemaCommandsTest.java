@@ -188,8 +188,6 @@ class SchemaCommandsTest {
                 sent.schema().metadata());
     }
 
-
-
     private UUID sourceWithGuid() {
         UUID guid = new UUID(1, 2);
         answers.put("/subjects", "[\"z\"]");

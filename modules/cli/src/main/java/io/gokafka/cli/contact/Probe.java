@@ -8,7 +8,6 @@ import java.util.function.BiFunction;
 final class Probe {
     private static final Duration FIRST_TIMEOUT = Duration.ofMillis(700);
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
-    
 
     private final HostPort address;
     private final boolean hasTls;
@@ -31,7 +30,7 @@ final class Probe {
     Finding look() {
         Finding finding = switch (at(address)) {
             case Finding.Redirect(HostPort grpc) -> follow(grpc);
-            
+
             case Finding other -> other;
         };
         if (finding instanceof Finding.Silent && timeout.compareTo(MAX_TIMEOUT) < 0) {
@@ -59,8 +58,6 @@ final class Probe {
             case Finding.Closing(String text) -> new Finding.Closing(way + text);
         };
     }
-
-
 
     private Finding at(HostPort port) {
         return ports.apply(port, timeout);

@@ -84,8 +84,8 @@ public final class RecordDecoder {
         } catch (SchemaException e) {
             return remember(schema, "cannot read schema " + schema + ": " + e.getMessage());
         } catch (RequestException e) {
-            
-            if (e.code() != ErrorCode.UNKNOWN_SCHEMA && e.code() != ErrorCode.SUBJECT_DENIED ) {
+
+            if (e.code() != ErrorCode.UNKNOWN_SCHEMA && e.code() != ErrorCode.SUBJECT_DENIED) {
                 throw e;
             }
             return remember(schema, String.valueOf(e.getMessage()));

@@ -45,8 +45,6 @@ public final class RegistryImport {
 
     private final List<String> problems = new ArrayList<>();
 
-    
-
     private int imported;
     private int deleted;
 
@@ -91,8 +89,6 @@ public final class RegistryImport {
         return settings.hasBegun();
     }
 
-
-
     private static SchemaName.Version nameOf(Version version) {
         return new SchemaName.Version(version.subject(), version.version());
     }
@@ -132,8 +128,9 @@ public final class RegistryImport {
     }
 
     private void register(Version version) {
- var _ = target.register(new RegisterSchema(version.subject(), version.schema(), false, version.id(), version.version(), version.guid()));
-}
+        var _ = target.register(new RegisterSchema(
+                version.subject(), version.schema(), false, version.id(), version.version(), version.guid()));
+    }
 
     private Optional<String> obstacle(Version version) {
         if (version.id() < 1 || version.version() < 1) {

@@ -39,8 +39,6 @@ class ProbeTest {
         assertInstanceOf(Finding.OtherProtocol.class, look("a:1", false));
     }
 
-
-
     @Test
     void brokerThatNeedsSecondsForEachAnswerIsFound() {
         HostPort address = HostPort.parse("a:9092");

@@ -193,14 +193,13 @@ public final class ExportCommand implements Command {
 
     private static List<Manifest.Limits> limits(GokafkaClient client, PrintStream err) {
         List<DescribePrefixLimits.Prefix> prefixes = client.access().prefixLimits();
-            prefixes.stream()
-                    .flatMap(each -> each.violations().stream())
-                    .forEach(text ->
-                            err.println("warning: " + text + "; creating it from this file requires 'apply --force'"));
-            return prefixes.stream()
-                    .map(each -> new Manifest.Limits(NO_FILE, each.prefix(), each.limits()))
-                    .toList();
-        
+        prefixes.stream()
+                .flatMap(each -> each.violations().stream())
+                .forEach(text ->
+                        err.println("warning: " + text + "; creating it from this file requires 'apply --force'"));
+        return prefixes.stream()
+                .map(each -> new Manifest.Limits(NO_FILE, each.prefix(), each.limits()))
+                .toList();
     }
 
     private static List<Manifest.Quota> quotas(GokafkaClient client) {

@@ -112,16 +112,20 @@ record LimitPlanner(PlanContext context) {
         List<CheckPrefixLimits.Topic> topics =
                 planned.values().stream().map(Planned::topic).toList();
         try {
-            return new ClientAccess(context.client()).limitViolation( changes, topics).map(found -> {
-                String problem =
-                        Objects.requireNonNull(planned.get(found.topic())).place() + ": " + found.message();
-                if (changes.isEmpty()
-                        || new ClientAccess(context.client()).limitViolation( List.of(), topics)
-                                .isPresent()) {
-                    throw CliException.failed(problem + "; nothing was changed");
-                }
-                return found.message() + ". With --force, the topics are created first and remain over the limit";
-            });
+            return new ClientAccess(context.client())
+                    .limitViolation(changes, topics)
+                    .map(found -> {
+                        String problem = Objects.requireNonNull(planned.get(found.topic()))
+                                        .place() + ": " + found.message();
+                        if (changes.isEmpty()
+                                || new ClientAccess(context.client())
+                                        .limitViolation(List.of(), topics)
+                                        .isPresent()) {
+                            throw CliException.failed(problem + "; nothing was changed");
+                        }
+                        return found.message()
+                                + ". With --force, the topics are created first and remain over the limit";
+                    });
         } catch (RequestException e) {
             if (e.code() != ErrorCode.CLUSTER_DENIED) {
                 throw e;

@@ -78,8 +78,7 @@ record LiveState(GokafkaClient client, SortedMap<String, Metadata.Topic> topics)
             return client.ask(new DescribeRevocations());
         } catch (RequestException e) {
             return switch (e.code()) {
-                case  SECURITY_DISABLED, CLUSTER_DENIED ->
-                    new DescribeRevocations.Result(List.of(), List.of());
+                case SECURITY_DISABLED, CLUSTER_DENIED -> new DescribeRevocations.Result(List.of(), List.of());
                 default -> throw e;
             };
         }

@@ -77,7 +77,7 @@ record Planner(GokafkaClient client, ConnectionOptions connection, ApplyOptions 
                     .filter(restore -> restore.stage() == DescribeBackups.Stage.RUNNING)
                     .isPresent();
         } catch (RequestException e) {
-            if (e.code() != ErrorCode.CLUSTER_DENIED ) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED) {
                 throw e;
             }
             return false;

@@ -36,6 +36,7 @@ record FeatureLevels(List<DescribeBroker.Result> brokers) {
         return brokers.stream()
                 .filter(b -> b.info().id().equals(id))
                 .findFirst()
-                .flatMap(b -> b.feature(Feature.LEVEL)).map(Feature::newest);
+                .flatMap(b -> b.feature(Feature.LEVEL))
+                .map(Feature::newest);
     }
 }

@@ -89,8 +89,6 @@ public final class LinksVerifyCommand implements Command {
         return isEqual && problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-
-
     /** The partitions that lack records of the source. A stopped partition is a problem, and is not waited for. */
     private static List<String> behind(VerifyLink.Result state, DescribeLinks.Link link, boolean withStopped) {
         Map<TopicPartition, CopyStatus> statuses = new HashMap<>();

@@ -101,7 +101,7 @@ public final class QueueSetup {
                     "'" + Texts.printable(group) + "' is a consumer group; choose another name for the queue");
         }
         List<DescribeConfig.Entry> before = client.groups().settings(group);
-        
+
         SequencedSet<String> topics = type.isEmpty() ? new LinkedHashSet<>() : topicsOf(valuesOf(before));
         String topic = TargetOptions.checkedTopic(named.orElse(topics.isEmpty() ? group : topics.getFirst()));
         if (!topics.contains(topic)) {
@@ -262,7 +262,7 @@ public final class QueueSetup {
                             .getOrDefault("dead-letter-topic-prefix", usual))
                     .orElse(usual);
         } catch (RequestException e) {
-            if (e.code() != ErrorCode.CLUSTER_DENIED ) {
+            if (e.code() != ErrorCode.CLUSTER_DENIED) {
                 throw e;
             }
             return usual;

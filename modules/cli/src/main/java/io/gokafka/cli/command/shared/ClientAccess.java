@@ -108,8 +108,11 @@ public final class ClientAccess implements ClusterAccess {
     }
 
     /** Checks whether the topics would fit their prefixes' limits after the changes, before a command creates any of them. */
-    public Optional<CheckPrefixLimits.Violation> limitViolation(List<AlterPrefixLimits> changes, List<CheckPrefixLimits.Topic> topics) {
-        return topics.isEmpty() ? Optional.empty() : client.ask(new CheckPrefixLimits(changes, topics)).violation();
+    public Optional<CheckPrefixLimits.Violation> limitViolation(
+            List<AlterPrefixLimits> changes, List<CheckPrefixLimits.Topic> topics) {
+        return topics.isEmpty()
+                ? Optional.empty()
+                : client.ask(new CheckPrefixLimits(changes, topics)).violation();
     }
 
     /** What new settings would delete now. */
