@@ -15,7 +15,7 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.BrokenPipeException;
 import io.gokafka.cli.io.StopSignal;
 import io.gokafka.cli.io.Terminal;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -94,7 +94,7 @@ final class CommandLine {
     private ExitCode failed(Throwable e) {
         flushQuietly();
         ErrorReport report = ErrorReport.of(e);
-        terminal.err().println("gokafka: " + Texts.printable(report.message()));
+        terminal.err().println("gokafka: " + TerminalText.printable(report.message()));
         if (report.exitCode() == ExitCode.UNREACHABLE) {
             connector.after(report.message()).ifPresent(hint -> terminal.err().println("gokafka: " + hint));
         }

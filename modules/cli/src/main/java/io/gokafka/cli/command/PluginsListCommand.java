@@ -15,7 +15,6 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +49,10 @@ final class PluginsListCommand implements Command {
                 NameValue.parse("--set", settings));
         List<Path> folders = Installation.current().pluginFolders(loaded.settings());
         List<PluginInfo> plugins = Plugins.discover(folders).list();
-        output.show(invocation.out(), () -> table(plugins), json -> json(json, plugins));
+        output.show(
+                invocation.out(),
+                () -> table(plugins),
+                () -> plugins.stream().map(PluginsListCommand::json).toList());
         return plugins.stream().anyMatch(PluginInfo::isBroken) ? ExitCode.FAILED : ExitCode.OK;
     }
 
@@ -67,16 +69,20 @@ final class PluginsListCommand implements Command {
                 : plugin.name();
     }
 
-    private static void json(JsonWriter json, List<PluginInfo> plugins) {
-        json.array();
-        plugins.forEach(p -> json.object()
-                .field("kind", kind(p))
-                .field("name", p.name())
-                .field("version", p.version())
-                .field("folder", p.location())
-                .field("problem", p.problem().orElse(null))
-                .endObject());
-        json.endArray();
+    private record PluginJson(
+            String kind,
+            String name,
+            String version,
+            String folder,
+            @Nullable String problem) {}
+
+    private static PluginJson json(PluginInfo plugin) {
+        return new PluginJson(
+                kind(plugin),
+                plugin.name(),
+                plugin.version(),
+                plugin.location(),
+                plugin.problem().orElse(null));
     }
 
     private static String kind(PluginInfo plugin) {

@@ -19,10 +19,9 @@ final class VersionCommand implements Command {
         output.showLine(
                 invocation.out(),
                 "gokafka " + version,
-                json -> json.object()
-                        .field("version", version)
-                        .field("java", System.getProperty("java.version"))
-                        .endObject());
+                () -> new VersionJson(version, System.getProperty("java.version")));
         return ExitCode.OK;
     }
+
+    private record VersionJson(String version, String java) {}
 }

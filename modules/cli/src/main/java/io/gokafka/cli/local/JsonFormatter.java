@@ -1,6 +1,7 @@
 package io.gokafka.cli.local;
 
-import io.gokafka.cli.text.JsonWriter;
+import com.google.gson.JsonObject;
+import io.gokafka.common.text.TerminalText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.temporal.ChronoUnit;
@@ -11,17 +12,17 @@ import java.util.logging.LogRecord;
 final class JsonFormatter extends Formatter {
     @Override
     public String format(LogRecord entry) {
-        JsonWriter json = new JsonWriter()
-                .object()
-                .field("time", entry.getInstant().truncatedTo(ChronoUnit.MILLIS).toString())
-                .field("level", LineFormatter.level(entry.getLevel()).strip())
-                .field("logger", LineFormatter.source(entry))
-                .field("message", formatMessage(entry));
+        JsonObject json = new JsonObject();
+        json.addProperty(
+                "time", entry.getInstant().truncatedTo(ChronoUnit.MILLIS).toString());
+        json.addProperty("level", LineFormatter.level(entry.getLevel()).strip());
+        json.addProperty("logger", LineFormatter.source(entry));
+        json.addProperty("message", formatMessage(entry));
         if (entry.getThrown() != null) {
             StringWriter trace = new StringWriter();
             entry.getThrown().printStackTrace(new PrintWriter(trace));
-            json.field("exception", trace.toString());
+            json.addProperty("exception", trace.toString());
         }
-        return json.endObject() + "\n";
+        return TerminalText.escapeJson(json.toString()) + "\n";
     }
 }

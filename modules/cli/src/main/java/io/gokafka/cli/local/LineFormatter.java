@@ -1,6 +1,6 @@
 package io.gokafka.cli.local;
 
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.ZoneId;
@@ -23,7 +23,7 @@ final class LineFormatter extends Formatter {
                 .append(' ')
                 .append(shortName(source(entry)))
                 .append(": ")
-                .append(Texts.printableLines(formatMessage(entry)))
+                .append(TerminalText.printableLines(formatMessage(entry)))
                 .append('\n');
         Throwable thrown = entry.getThrown();
         if (thrown != null) {

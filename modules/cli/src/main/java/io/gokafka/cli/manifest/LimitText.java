@@ -3,7 +3,7 @@ package io.gokafka.cli.manifest;
 import io.gokafka.api.config.Quantities;
 import io.gokafka.api.config.ValueSlips;
 import io.gokafka.api.request.PrefixLimit;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public final class LimitText {
     /** Reads {@code shop.*} or {@code shop.}. An empty variable in a script must not limit all topics. */
     public static String prefix(String text) {
         if (text.isEmpty() || !text.matches("[A-Za-z0-9._-]*\\*?")) {
-            throw new IllegalArgumentException("'" + Texts.printable(text)
+            throw new IllegalArgumentException("'" + TerminalText.printable(text)
                     + "' is not a valid topic prefix; use a pattern such as 'shop.*', or '*' for all topics");
         }
         return text.replace("*", "");

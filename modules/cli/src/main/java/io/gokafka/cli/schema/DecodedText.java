@@ -3,7 +3,7 @@ package io.gokafka.cli.schema;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Record;
 import io.gokafka.cli.text.Decoding;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -46,7 +46,8 @@ public final class DecodedText {
                 decoding instanceof Decoding.Failed failed ? failed.schema().toString() : part;
         if (problem.isPresent() && reported.size() < MAX_NOTES && reported.add(cause)) {
             err.println("gokafka: the " + part + " of " + partition + "@" + offset + " is printed as raw bytes: "
-                    + Texts.printable(problem.get()) + "; --output json shows the reason for each record, and --" + part
+                    + TerminalText.printable(problem.get()) + "; --output json shows the reason for each record, and --"
+                    + part
                     + "-format selects another format");
         }
         return bytes;

@@ -10,6 +10,7 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import io.gokafka.api.record.Header;
 import io.gokafka.broker.search.DataFormat;
+import io.gokafka.common.text.TerminalText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -198,7 +199,7 @@ public record JsonRecord(
         String name = json.nextName();
         String field = name.replace(BASE64, "");
         if (!seen.add(field)) {
-            throw new IllegalArgumentException("duplicate field \"" + Texts.printable(field) + "\"");
+            throw new IllegalArgumentException("duplicate field \"" + TerminalText.printable(field) + "\"");
         }
         return name;
     }
@@ -243,6 +244,6 @@ public record JsonRecord(
 
     private static IllegalArgumentException unknown(String name, String allowed) {
         return new IllegalArgumentException(
-                "unknown field \"" + Texts.printable(name) + "\" (allowed: " + allowed + ")");
+                "unknown field \"" + TerminalText.printable(name) + "\" (allowed: " + allowed + ")");
     }
 }

@@ -1,20 +1,26 @@
 package io.gokafka.cli.text;
 
+import com.google.gson.stream.JsonWriter;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.record.Header;
 import io.gokafka.api.record.Record;
 import io.gokafka.broker.search.DataFormat;
 import io.gokafka.cli.io.Output;
+import io.gokafka.common.text.TerminalText;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consumed records as JSON, one object a line. Bytes that are not valid UTF-8 stand as Base64 in a field of its own
- * ({@code valueBase64}), so that no byte is lost. For one thread.
+ * Writes consumed records as JSON, one object per line. Bytes that are not valid UTF-8 go into a Base64 field such as {@code valueBase64},
+ * so that nothing is lost. This is the hot path of {@code consume}, so it streams rather than building views. Not thread-safe.
  */
 public final class RecordJson {
-    private final JsonWriter json = new JsonWriter();
+    private final StringWriter line = new StringWriter();
 
     private final Function<Record, Decoding> keys;
     private final Function<Record, Decoding> values;
@@ -32,53 +38,68 @@ public final class RecordJson {
 
     /** Writes a record. */
     public void write(TopicPartition partition, Record record, Output out) {
-        json.clear();
-        json.object()
-                .field("topic", partition.topic())
-                .field("partition", partition.partition())
-                .field("offset", record.offset())
-                .field("timestamp", record.timestamp());
-        part("key", record.key(), keys.apply(record));
-        part("value", record.value(), values.apply(record));
-        json.name("headers").array();
-        for (Header header : record.headers()) {
-            json.object().field("key", header.key());
-            bytes("value", header.value());
-            json.endObject();
+        line.getBuffer().setLength(0);
+        try {
+            write(new JsonWriter(line), partition, record);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        out.line(json.endArray().endObject().toString());
+        out.line(TerminalText.escapeJson(line.toString()));
     }
 
-    private void part(String name, byte @Nullable [] bytes, Decoding decoding) {
+    private void write(JsonWriter json, TopicPartition partition, Record record) throws IOException {
+        json.beginObject();
+        json.name("topic").value(partition.topic());
+        json.name("partition").value(partition.partition());
+        json.name("offset").value(record.offset());
+        json.name("timestamp").value(record.timestamp());
+        part(json, "key", record.key(), keys.apply(record));
+        part(json, "value", record.value(), values.apply(record));
+        json.name("headers").beginArray();
+        for (Header header : record.headers()) {
+            json.beginObject().name("key").value(header.key());
+            bytes(json, "value", header.value());
+            json.endObject();
+        }
+        json.endArray().endObject();
+    }
+
+    private static void part(JsonWriter json, String name, byte @Nullable [] bytes, Decoding decoding)
+            throws IOException {
         switch (decoding) {
-            case Decoding.Plain() -> bytes(name, bytes);
+            case Decoding.Plain() -> bytes(json, name, bytes);
             case Decoding.Json decoded -> {
-                json.name(name).raw(decoded.json()).field(name + "SchemaId", decoded.schemaId());
-                decoded.message().ifPresent(message -> json.field(name + "Message", message));
+                json.name(name).jsonValue(decoded.json());
+                json.name(name + "SchemaId").value(decoded.schemaId());
+                if (decoded.message().isPresent()) {
+                    json.name(name + "Message").value(decoded.message().get());
+                }
             }
             case Decoding.Scalar(DataFormat.Formatted content) -> {
                 if (content.isLiteral()) {
-                    json.name(name).raw(content.text());
+                    json.name(name).jsonValue(content.text());
                 } else {
-                    json.field(name, content.text());
+                    json.name(name).value(content.text());
                 }
-                json.field(name + "Format", content.format().word());
+                json.name(name + "Format").value(content.format().word());
             }
             case Decoding.Failed _, Decoding.Misfit _ -> {
-                bytes(name, bytes);
-                json.field(name + "Error", decoding.problem().orElseThrow());
+                bytes(json, name, bytes);
+                json.name(name + "Error").value(decoding.problem().orElseThrow());
             }
         }
     }
 
-    private void bytes(String name, byte @Nullable [] bytes) {
+    private static void bytes(JsonWriter json, String name, byte @Nullable [] bytes) throws IOException {
         if (bytes == null) {
-            json.field(name, null);
+            json.name(name).nullValue();
             return;
         }
-        Texts.utf8(bytes)
-                .ifPresentOrElse(
-                        text -> json.field(name, text),
-                        () -> json.field(name + "Base64", Base64.getEncoder().encodeToString(bytes)));
+        Optional<String> text = Texts.utf8(bytes);
+        if (text.isPresent()) {
+            json.name(name).value(text.get());
+        } else {
+            json.name(name + "Base64").value(Base64.getEncoder().encodeToString(bytes));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.cli.text;
 
+import io.gokafka.common.text.TerminalText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class Table {
         }
         rows.add(Arrays.stream(cells)
                 .map(Object::toString)
-                .map(c -> c.isEmpty() ? "-" : Texts.printable(c))
+                .map(c -> c.isEmpty() ? "-" : TerminalText.printable(c))
                 .toList());
         return this;
     }

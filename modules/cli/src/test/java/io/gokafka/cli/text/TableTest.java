@@ -3,6 +3,7 @@ package io.gokafka.cli.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gokafka.common.text.TerminalText;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
@@ -25,10 +26,11 @@ class TableTest {
     @Test
     void whatWouldActOnATerminalIsShown() {
         assertEquals("A\n\\u001b[2Jx\n", Table.of("A").row("\u001b[2Jx").render());
-        assertEquals("\\u202egnp.exe \\u2028\\u0085\\ufeff", Texts.printable("\u202egnp.exe \u2028\u0085\ufeff"));
+        assertEquals(
+                "\\u202egnp.exe \\u2028\\u0085\\ufeff", TerminalText.printable("\u202egnp.exe \u2028\u0085\ufeff"));
         assertEquals(
                 "Zoë \uD83D\uDC69\u200D\uD83D\uDE80 می\u200cخواهم",
-                Texts.printable("Zoë \uD83D\uDC69\u200D\uD83D\uDE80 می\u200cخواهم"));
+                TerminalText.printable("Zoë \uD83D\uDC69\u200D\uD83D\uDE80 می\u200cخواهم"));
     }
 
     @Test

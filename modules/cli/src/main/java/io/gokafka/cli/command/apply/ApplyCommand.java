@@ -16,9 +16,9 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.ManifestReader;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.common.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public final class ApplyCommand extends ClientCommand {
     }
 
     private ExitCode apply(Manifest manifest, Invocation invocation) throws InterruptedException {
-        Remarks remarks = new Remarks(text -> invocation.err().println("warning: " + Texts.printable(text)));
+        Remarks remarks = new Remarks(text -> invocation.err().println("warning: " + TerminalText.printable(text)));
         try (GokafkaClient client = connection.connect(invocation, USUAL_TIMEOUT)) {
             List<Step> steps = new Planner(client, connection, options, remarks)
                     .plan(
@@ -130,8 +130,9 @@ public final class ApplyCommand extends ClientCommand {
         report.steps().forEach(report::print);
         report.summarise(summary, false);
         report.objections()
-                .forEach(why ->
-                        invocation.err().println("gokafka: requires 'gokafka apply --force': " + Texts.printable(why)));
+                .forEach(why -> invocation
+                        .err()
+                        .println("gokafka: requires 'gokafka apply --force': " + TerminalText.printable(why)));
         if (!options.onlyShows()) {
             throw CliException.failed("the file was not applied; fix it, or rerun 'gokafka apply' with --force");
         }

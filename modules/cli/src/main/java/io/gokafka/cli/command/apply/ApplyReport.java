@@ -3,14 +3,15 @@ package io.gokafka.cli.command.apply;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.io.BrokenPipeException;
 import io.gokafka.cli.io.Output;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
+import java.util.Collection;
 import java.util.List;
 
 /** Prints a plan and its outcome, as text or JSON. For one thread. */
 record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<String> objections, Remarks remarks) {
     void print(Step step) {
         if (!output.isJson()) {
-            write(() -> step.lines().forEach(line -> out.line(Texts.printable(line))));
+            write(() -> step.lines().forEach(line -> out.line(TerminalText.printable(line))));
         }
     }
 
@@ -18,19 +19,13 @@ record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<Stri
         write(() -> output.showLine(
                 out,
                 text,
-                json -> json.object()
-                        .name("changed")
-                        .value(hasChanged)
-                        .field("changes", steps.size())
-                        .strings(
-                                "diff",
-                                steps.stream()
-                                        .flatMap(step -> step.lines().stream())
-                                        .toList())
-                        .strings("needsForce", objections)
-                        .strings("remaining", remarks.remaining())
-                        .strings("unchecked", remarks.unchecked())
-                        .endObject()));
+                () -> new ReportJson(
+                        hasChanged,
+                        steps.size(),
+                        steps.stream().flatMap(step -> step.lines().stream()).toList(),
+                        objections,
+                        remarks.remaining(),
+                        remarks.unchecked())));
     }
 
     private void write(Runnable writing) {
@@ -41,4 +36,12 @@ record ApplyReport(Output out, OutputOptions output, List<Step> steps, List<Stri
             // A reader such as "head" must not turn half a run, a refusal or drift into success.
         }
     }
+
+    private record ReportJson(
+            boolean changed,
+            int changes,
+            List<String> diff,
+            Collection<String> needsForce,
+            Collection<String> remaining,
+            Collection<String> unchecked) {}
 }

@@ -23,8 +23,8 @@ import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.ManifestWriter;
 import io.gokafka.cli.manifest.Place;
 import io.gokafka.cli.manifest.QueueKeys;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -149,7 +149,7 @@ public final class ExportCommand implements Command {
                     List<String> topics = QueueKeys.topicsIn(settings);
                     settings.remove(QueueKeys.TOPICS);
                     if (topics.isEmpty()) {
-                        err.println("warning: share group " + Texts.printable(name)
+                        err.println("warning: share group " + TerminalText.printable(name)
                                 + " was skipped because it was not set up with 'gokafka queues create'");
                     } else {
                         queues.add(new Manifest.Queue(NO_FILE, name, topics, settings));
@@ -163,7 +163,7 @@ public final class ExportCommand implements Command {
     private static void warnOfDefaults(LiveState live, String queue, Map<String, String> own, PrintStream err) {
         new QueueSetup(live.client(), queue).settingsIfNew(own).forEach((name, value) -> {
             if (!own.containsKey(name)) {
-                err.println(Texts.printable("warning: queue " + queue + " does not set " + name
+                err.println(TerminalText.printable("warning: queue " + queue + " does not set " + name
                         + ", but will get the value " + value + " if 'apply' creates it"));
             }
         });

@@ -6,7 +6,7 @@ import io.gokafka.cli.command.shared.JobTopics;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.Manifest;
 import io.gokafka.cli.manifest.QueueKeys;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +63,7 @@ record ScheduleTargets(Manifest manifest, LiveState live, Consumer<String> warni
                         .noneMatch(queue -> queue.topics().isEmpty()
                                 ? queue.name().equals(target)
                                 : queue.topics().contains(target))) {
-            warnings.accept("the target " + Texts.printable(target) + " of topic " + topic.name()
+            warnings.accept("the target " + TerminalText.printable(target) + " of topic " + topic.name()
                     + " does not exist, so due records cannot be delivered yet; add it to the file");
         }
     }

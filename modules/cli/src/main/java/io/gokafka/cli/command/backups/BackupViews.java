@@ -2,12 +2,12 @@ package io.gokafka.cli.command.backups;
 
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.BackupStatus;
+import io.gokafka.api.request.DescribeBackupContent;
 import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -44,57 +44,59 @@ public final class BackupViews {
                 + (progress.problem().isEmpty() ? "" : "; waiting: " + progress.problem());
     }
 
-    /** Writes an object. */
-    public static void json(JsonWriter json, BackupStatus status) {
-        json.object()
-                .field("store", status.store())
-                .field("intervalMs", status.interval())
-                .field("problem", status.problem());
-        status.last().ifPresent(last -> json(json.name("last"), last));
-        json.endObject();
-    }
-
-    static void json(JsonWriter json, Backup backup) {
-        json.object()
-                .field("id", backup.id())
-                .field("time", backup.time())
-                .field("topics", backup.topics())
-                .field("bytes", backup.bytes())
-                .field("uploadedBytes", backup.uploadedBytes())
-                .field("holdMs", backup.hold())
-                .name("partial")
-                .value(backup.isPartial())
-                .endObject();
-    }
-
-    static void json(JsonWriter json, DescribeBackups.Progress progress) {
-        json.object()
-                .field("bytes", progress.bytes())
-                .field("totalBytes", progress.totalBytes())
-                .field("problem", progress.problem())
-                .endObject();
-    }
-
-    static void json(JsonWriter json, DescribeBackups.Restore restore) {
-        json.object()
-                .field("backup", restore.backup())
-                .field("stage", restore.stage().name().toLowerCase(Locale.ROOT));
-        if (restore.stage() == DescribeBackups.Stage.RUNNING) {
-            json(json.name("progress"), restore.progress());
-        }
-        texts(json.name("notes"), restore.notes());
-        json.endObject();
-    }
-
-    static void texts(JsonWriter json, List<String> texts) {
-        json.array();
-        texts.forEach(json::value);
-        json.endArray();
-    }
-
     /** Writes problems to standard error, and returns the command's exit code. */
     static ExitCode tell(Invocation invocation, List<String> problems) {
-        problems.forEach(problem -> invocation.err().println("gokafka: " + Texts.printable(problem)));
+        problems.forEach(problem -> invocation.err().println("gokafka: " + TerminalText.printable(problem)));
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** The state of a cluster's backups in JSON. */
+    public record StatusJson(String store, long intervalMs, String problem, Optional<BackupJson> last) {
+        public static StatusJson of(BackupStatus status) {
+            return new StatusJson(
+                    status.store(),
+                    status.interval(),
+                    status.problem(),
+                    status.last().map(BackupJson::of));
+        }
+    }
+
+    /** A backup in JSON. */
+    public record BackupJson(
+            String id, long time, int topics, long bytes, long uploadedBytes, long holdMs, boolean partial) {
+        static BackupJson of(Backup backup) {
+            return new BackupJson(
+                    backup.id(),
+                    backup.time(),
+                    backup.topics(),
+                    backup.bytes(),
+                    backup.uploadedBytes(),
+                    backup.hold(),
+                    backup.isPartial());
+        }
+    }
+
+    record ProgressJson(long bytes, long totalBytes, String problem) {
+        static ProgressJson of(DescribeBackups.Progress progress) {
+            return new ProgressJson(progress.bytes(), progress.totalBytes(), progress.problem());
+        }
+    }
+
+    record RestoreJson(String backup, String stage, Optional<ProgressJson> progress, List<String> notes) {
+        static RestoreJson of(DescribeBackups.Restore restore) {
+            boolean isRunning = restore.stage() == DescribeBackups.Stage.RUNNING;
+            return new RestoreJson(
+                    restore.backup(),
+                    restore.stage().name().toLowerCase(Locale.ROOT),
+                    isRunning ? Optional.of(ProgressJson.of(restore.progress())) : Optional.empty(),
+                    restore.notes());
+        }
+    }
+
+    record TopicJson(String name, int partitions, int replicationFactor, long offsets, long bytes) {
+        static TopicJson of(DescribeBackupContent.Topic topic) {
+            return new TopicJson(
+                    topic.name(), topic.partitions(), topic.replicationFactor(), topic.offsets(), topic.bytes());
+        }
     }
 }

@@ -4,8 +4,8 @@ import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.text.Progress;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -44,7 +44,7 @@ record BackupWait(Invocation invocation, GokafkaClient client) {
                     tellAt = progress.elapsed().plus(QUIET);
                 } else if (!problem.isEmpty() && progress.elapsed().compareTo(tellAt) >= 0) {
                     progress.end();
-                    invocation.err().println("waiting: " + Texts.printable(problem));
+                    invocation.err().println("waiting: " + TerminalText.printable(problem));
                     tellAt = tellAt.plusMinutes(1);
                 }
                 Thread.sleep(LOOK);

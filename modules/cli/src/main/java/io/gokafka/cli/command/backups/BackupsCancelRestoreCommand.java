@@ -7,6 +7,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
+import java.util.Map;
 
 @Declaration(summary = "cancel a running restore and delete its topics", examples = "gokafka backups cancel-restore")
 public final class BackupsCancelRestoreCommand extends ClientCommand {
@@ -23,7 +24,7 @@ public final class BackupsCancelRestoreCommand extends ClientCommand {
             output.showLine(
                     invocation.out(),
                     "canceled the restore of backup " + restore.backup() + " and deleted the topics it created",
-                    json -> json.object().field("cancelled", restore.backup()).endObject());
+                    () -> Map.of("cancelled", restore.backup()));
         }
         return ExitCode.OK;
     }

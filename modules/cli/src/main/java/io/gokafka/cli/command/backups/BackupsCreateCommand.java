@@ -3,6 +3,7 @@ package io.gokafka.cli.command.backups;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.cli.command.backups.BackupViews.BackupJson;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
@@ -39,7 +40,7 @@ public final class BackupsCreateCommand extends ClientCommand {
                     "created backup " + backup.id() + " in " + end.status().store() + ": "
                             + Amounts.plural(backup.topics(), "topic") + ", " + Amounts.bytes(backup.bytes())
                             + "; uploaded " + Amounts.bytes(backup.uploadedBytes()),
-                    json -> BackupViews.json(json, backup));
+                    () -> BackupJson.of(backup));
         }
         return ExitCode.OK;
     }

@@ -3,15 +3,16 @@ package io.gokafka.cli.command.backups;
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.Backup;
 import io.gokafka.api.request.DescribeBackupContent;
+import io.gokafka.cli.command.backups.BackupViews.BackupJson;
+import io.gokafka.cli.command.backups.BackupViews.TopicJson;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +37,7 @@ public final class BackupsDescribeCommand extends ClientCommand {
         String backup = BackupsRestoreCommand.backup(invocation);
         try (GokafkaClient client = connection.connect(invocation, BackupWait.TIMEOUT)) {
             DescribeBackupContent.Result content = client.backups().content(backup, from);
-            output.showLine(invocation.out(), text(content), json -> json(json, content));
+            output.showLine(invocation.out(), text(content), () -> json(content));
         }
         return ExitCode.OK;
     }
@@ -48,10 +49,10 @@ public final class BackupsDescribeCommand extends ClientCommand {
                 "backup " + backup.id() + " is " + (backup.isPartial() ? "PARTIAL and " : "") + BackupViews.age(backup)
                         + " old: " + Amounts.plural(backup.topics(), "topic") + ", " + Amounts.bytes(backup.bytes()));
         content.lacks()
-                .forEach(lack -> lines.add(Texts.printable("Missing: " + lack.text()
+                .forEach(lack -> lines.add(TerminalText.printable("Missing: " + lack.text()
                         + (lack.lastBackup().isEmpty() ? "" : " (last in backup " + lack.lastBackup() + ")"))));
         if (!content.excludedTopics().isEmpty()) {
-            lines.add(Texts.printable("Excluded: " + String.join(", ", content.excludedTopics())));
+            lines.add(TerminalText.printable("Excluded: " + String.join(", ", content.excludedTopics())));
         }
         if (content.topics().size() < backup.topics()) {
             lines.add("Hidden by ACLs: "
@@ -82,36 +83,27 @@ public final class BackupsDescribeCommand extends ClientCommand {
         return topics.isEmpty() ? "" : table.render();
     }
 
-    static void topics(JsonWriter json, List<DescribeBackupContent.Topic> topics) {
-        json.array();
-        topics.forEach(topic -> json.object()
-                .field("name", topic.name())
-                .field("partitions", topic.partitions())
-                .field("replicationFactor", topic.replicationFactor())
-                .field("offsets", topic.offsets())
-                .field("bytes", topic.bytes())
-                .endObject());
-        json.endArray();
-    }
+    private record ContentJson(
+            BackupJson backup,
+            List<TopicJson> topics,
+            List<GroupJson> groups,
+            List<String> excludedTopics,
+            List<LackJson> lacks) {}
 
-    private static void json(JsonWriter json, DescribeBackupContent.Result content) {
-        BackupViews.json(json.object().name("backup"), content.backup());
-        topics(json.name("topics"), content.topics());
-        json.name("groups").array();
-        for (DescribeBackupContent.Group group : content.groups()) {
-            json.object().field("name", group.name()).field("type", type(group));
-            BackupViews.texts(json.name("topics"), group.topics());
-            json.endObject();
-        }
-        json.endArray();
-        BackupViews.texts(json.name("excludedTopics"), content.excludedTopics());
-        json.name("lacks").array();
-        content.lacks()
-                .forEach(lack -> json.object()
-                        .field("topic", lack.topic())
-                        .field("text", lack.text())
-                        .field("lastBackup", lack.lastBackup())
-                        .endObject());
-        json.endArray().endObject();
+    private record GroupJson(String name, String type, List<String> topics) {}
+
+    private record LackJson(String topic, String text, String lastBackup) {}
+
+    private static ContentJson json(DescribeBackupContent.Result content) {
+        return new ContentJson(
+                BackupJson.of(content.backup()),
+                content.topics().stream().map(TopicJson::of).toList(),
+                content.groups().stream()
+                        .map(group -> new GroupJson(group.name(), type(group), group.topics()))
+                        .toList(),
+                content.excludedTopics(),
+                content.lacks().stream()
+                        .map(lack -> new LackJson(lack.topic(), lack.text(), lack.lastBackup()))
+                        .toList());
     }
 }

@@ -2,6 +2,7 @@ package io.gokafka.cli.command.backups;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.api.request.ListBackups;
+import io.gokafka.cli.command.backups.BackupViews.BackupJson;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
@@ -37,11 +38,10 @@ public final class BackupsListCommand extends ClientCommand {
                             Amounts.bytes(each.bytes()),
                             Amounts.bytes(each.uploadedBytes()),
                             each.isPartial() ? "partial" : "complete"));
-            output.show(invocation.out(), () -> table, json -> {
-                json.array();
-                found.backups().forEach(each -> BackupViews.json(json, each));
-                json.endArray();
-            });
+            output.show(
+                    invocation.out(),
+                    () -> table,
+                    () -> found.backups().stream().map(BackupJson::of).toList());
             if (!from.isEmpty() && found.backups().isEmpty() && found.problems().isEmpty()) {
                 invocation
                         .err()

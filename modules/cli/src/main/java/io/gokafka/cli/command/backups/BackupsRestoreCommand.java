@@ -7,14 +7,16 @@ import io.gokafka.api.request.DescribeBackups;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.api.request.RestoreBackup;
+import io.gokafka.cli.command.backups.BackupViews.RestoreJson;
+import io.gokafka.cli.command.backups.BackupViews.TopicJson;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -165,23 +167,19 @@ public final class BackupsRestoreCommand extends ClientCommand {
                         + plan.backup().id() + " (" + BackupViews.age(plan.backup()) + " old)\n"
                         + BackupsDescribeCommand.table(plan.topics()) + notes(plan.notes())
                         + "Nothing was restored. A dry run does not read records; use 'gokafka backups verify' to check for damaged objects.",
-                json -> {
-                    json.object()
-                            .field("backup", plan.backup().id())
-                            .name("dryRun")
-                            .value(true)
-                            .field("groups", plan.groups());
-                    BackupsDescribeCommand.topics(json.name("topics"), plan.topics());
-                    BackupViews.texts(json.name("notes"), plan.notes());
-                    json.endObject();
-                });
+                () -> new DryRunJson(
+                        plan.backup().id(),
+                        true,
+                        plan.groups(),
+                        plan.topics().stream().map(TopicJson::of).toList(),
+                        plan.notes()));
     }
 
     private static String notes(List<String> notes) {
         return notes.isEmpty()
                 ? ""
                 : notes.stream()
-                        .map(note -> "- " + Texts.printable(note) + "\n")
+                        .map(note -> "- " + TerminalText.printable(note) + "\n")
                         .collect(Collectors.joining("", "Differences and notes:\n", ""));
     }
 
@@ -203,7 +201,7 @@ public final class BackupsRestoreCommand extends ClientCommand {
                         "restored backup " + restore.backup() + "\n"
                                 + notes(restore.notes())
                                 + "Retention is paused on the restored topics so that old records are not deleted immediately. To resume it, run: gokafka backups resume-retention",
-                        json -> BackupViews.json(json, restore));
+                        () -> RestoreJson.of(restore));
         }
     }
 
@@ -231,4 +229,6 @@ public final class BackupsRestoreCommand extends ClientCommand {
         }
         return names;
     }
+
+    private record DryRunJson(String backup, boolean dryRun, int groups, List<TopicJson> topics, List<String> notes) {}
 }

@@ -32,7 +32,7 @@ public final class BackupsResumeRetentionCommand extends ClientCommand {
                     resumed.isEmpty()
                             ? "retention was not paused"
                             : "resumed retention on " + Amounts.plural(resumed.size(), "topic"),
-                    json -> BackupViews.texts(json, resumed));
+                    () -> resumed);
         }
         return ExitCode.OK;
     }

@@ -2,12 +2,14 @@ package io.gokafka.cli.command.backups;
 
 import io.gokafka.api.request.BackupStatus;
 import io.gokafka.api.request.DescribeBackups;
+import io.gokafka.cli.command.backups.BackupViews.ProgressJson;
+import io.gokafka.cli.command.backups.BackupViews.RestoreJson;
+import io.gokafka.cli.command.backups.BackupViews.StatusJson;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,7 @@ public final class BackupsStatusCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
             DescribeBackups.Result state = client.backups().describe();
-            output.showLine(invocation.out(), text(state), json -> json(json, state));
+            output.showLine(invocation.out(), text(state), () -> json(state));
         }
         return ExitCode.OK;
     }
@@ -56,12 +58,19 @@ public final class BackupsStatusCommand extends ClientCommand {
         return String.join("\n", lines);
     }
 
-    private static void json(JsonWriter json, DescribeBackups.Result state) {
-        BackupViews.json(json.object().name("backups"), state.status());
-        state.running().ifPresent(running -> BackupViews.json(json.name("running"), running));
-        state.restore().ifPresent(restore -> BackupViews.json(json.name("restore"), restore));
-        BackupViews.texts(json.name("pausedTopics"), state.pausedTopics());
-        BackupViews.texts(json.name("attention"), state.status().attention());
-        json.endObject();
+    private record StateJson(
+            StatusJson backups,
+            Optional<ProgressJson> running,
+            Optional<RestoreJson> restore,
+            List<String> pausedTopics,
+            List<String> attention) {}
+
+    private static StateJson json(DescribeBackups.Result state) {
+        return new StateJson(
+                StatusJson.of(state.status()),
+                state.running().map(ProgressJson::of),
+                state.restore().map(RestoreJson::of),
+                state.pausedTopics(),
+                state.status().attention());
     }
 }

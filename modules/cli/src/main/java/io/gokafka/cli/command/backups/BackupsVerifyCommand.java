@@ -9,6 +9,7 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Progress;
 import io.gokafka.client.GokafkaClient;
+import java.util.List;
 
 @Declaration(
         arguments = "BACKUP",
@@ -41,14 +42,12 @@ public final class BackupsVerifyCommand extends ClientCommand {
         String outcome = all.problems().isEmpty()
                 ? " is intact: " + Amounts.plural(all.objects(), "object") + ", " + Amounts.bytes(all.bytes())
                 : " is damaged or incomplete. Run 'gokafka backups create --full' to create a backup that does not depend on its objects";
-        output.showLine(invocation.out(), "backup " + all.backup().id() + outcome, json -> {
-            json.object()
-                    .field("id", all.backup().id())
-                    .field("objects", all.objects())
-                    .field("bytes", all.bytes());
-            BackupViews.texts(json.name("problems"), all.problems());
-            json.endObject();
-        });
+        output.showLine(
+                invocation.out(),
+                "backup " + all.backup().id() + outcome,
+                () -> new ResultJson(all.backup().id(), all.objects(), all.bytes(), all.problems()));
         return BackupViews.tell(invocation, all.problems());
     }
+
+    private record ResultJson(String id, int objects, long bytes, List<String> problems) {}
 }

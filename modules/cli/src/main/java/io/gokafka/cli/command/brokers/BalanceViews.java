@@ -1,13 +1,15 @@
 package io.gokafka.cli.command.brokers;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeBalance;
 import io.gokafka.api.request.DescribeBalance.Work;
 import io.gokafka.cli.command.topics.TopicViews;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /** The state of balance and repair, and a plan, as text and as JSON. */
 final class BalanceViews {
@@ -75,33 +77,47 @@ final class BalanceViews {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    static void json(JsonWriter json, DescribeBalance.Result balance) {
+    record BalanceJson(
+            String mode,
+            String activity,
+            boolean atRest,
+            boolean repairBlocked,
+            List<String> attention,
+            List<BrokerId> drained,
+            List<BrokerId> lost,
+            int pinned,
+            int moves,
+            int leaderChanges,
+            long bytes,
+            OptionalLong secondsLeft,
+            List<StepJson> steps) {}
+
+    record StepJson(String topic, int partition, List<BrokerId> from, List<BrokerId> to, long bytes, String reason) {}
+
+    static BalanceJson json(DescribeBalance.Result balance) {
         Work left = balance.left();
-        json.object()
-                .field("mode", lower(balance.mode()))
-                .field("activity", balance.activity())
-                .name("atRest")
-                .value(balance.isAtRest())
-                .name("repairBlocked")
-                .value(balance.isRepairBlocked())
-                .strings("attention", balance.attention())
-                .strings("drained", balance.drained())
-                .strings("lost", balance.lost())
-                .field("pinned", balance.pinned())
-                .field("moves", left.moves())
-                .field("leaderChanges", left.leaderChanges())
-                .field("bytes", left.bytes());
-        left.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
-        json.name("steps").array();
-        balance.steps()
-                .forEach(step -> json.object()
-                        .field("topic", step.partition().topic())
-                        .field("partition", step.partition().partition())
-                        .strings("from", step.from())
-                        .strings("to", step.to())
-                        .field("bytes", step.bytes())
-                        .field("reason", lower(step.reason()))
-                        .endObject());
-        json.endArray().endObject();
+        List<StepJson> steps = balance.steps().stream()
+                .map(step -> new StepJson(
+                        step.partition().topic(),
+                        step.partition().partition(),
+                        step.from(),
+                        step.to(),
+                        step.bytes(),
+                        lower(step.reason())))
+                .toList();
+        return new BalanceJson(
+                lower(balance.mode()),
+                balance.activity(),
+                balance.isAtRest(),
+                balance.isRepairBlocked(),
+                balance.attention(),
+                balance.drained(),
+                balance.lost(),
+                balance.pinned(),
+                left.moves(),
+                left.leaderChanges(),
+                left.bytes(),
+                left.secondsLeft(),
+                steps);
     }
 }

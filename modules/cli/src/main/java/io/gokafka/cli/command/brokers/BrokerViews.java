@@ -1,7 +1,11 @@
 package io.gokafka.cli.command.brokers;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.BrokerInfo;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.api.HostPort;
+import io.gokafka.cli.text.Json;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -14,18 +18,24 @@ final class BrokerViews {
                 .entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
     }
 
-    /** The fields of a broker, within an object that the caller ends. */
-    static void fields(JsonWriter json, BrokerInfo broker) {
-        json.field("id", broker.id().value())
-                .field("number", broker.number())
-                .name("alive")
-                .value(broker.alive())
-                .name("leaving")
-                .value(broker.leaving())
-                .name("endpoints")
-                .object();
-        new TreeMap<>(broker.endpoints()).forEach((name, address) -> json.field(name, address.toString()));
-        json.endObject();
-        broker.rack().ifPresent(rack -> json.field("rack", rack));
+    private record BrokerJson(
+            BrokerId id,
+            int number,
+            boolean alive,
+            boolean leaving,
+            Map<String, HostPort> endpoints,
+            Optional<String> rack) {}
+
+    /** The keys that every view of a broker starts with, followed by a command's own. */
+    static Object json(BrokerInfo broker, Object details) {
+        return Json.merge(
+                new BrokerJson(
+                        broker.id(),
+                        broker.number(),
+                        broker.alive(),
+                        broker.leaving(),
+                        new TreeMap<>(broker.endpoints()),
+                        broker.rack()),
+                details);
     }
 }

@@ -18,9 +18,11 @@ import io.gokafka.cli.command.shared.PreviewViews;
 import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Json;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 @Declaration(
         arguments = "[ID]",
@@ -63,13 +65,10 @@ public final class BrokersAlterCommand extends ClientCommand {
             }
             String heading = (dryRun ? "would alter " : "altered ")
                     + broker.map(id -> "broker " + id).orElse("cluster settings");
-            output.showLine(invocation.out(), PreviewViews.text(heading, PreviewViews.lines(preview), loss), json -> {
-                json.object()
-                        .field("broker", broker.map(BrokerId::value).orElse(null))
-                        .name("altered")
-                        .value(!dryRun);
-                PreviewViews.fields(json, preview, loss).endObject();
-            });
+            output.showLine(
+                    invocation.out(),
+                    PreviewViews.text(heading, PreviewViews.lines(preview), loss),
+                    () -> Json.merge(new AlteredJson(broker.orElse(null), !dryRun), PreviewViews.json(preview, loss)));
         }
         return ExitCode.OK;
     }
@@ -87,4 +86,6 @@ public final class BrokersAlterCommand extends ClientCommand {
             invocation.err().println("warning: " + change.name() + " has no effect in gokafka");
         }
     }
+
+    private record AlteredJson(@Nullable BrokerId broker, boolean altered) {}
 }

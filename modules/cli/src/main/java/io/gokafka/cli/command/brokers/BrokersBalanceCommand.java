@@ -77,7 +77,7 @@ public final class BrokersBalanceCommand extends ClientCommand {
             output.showLine(
                     invocation.out(),
                     dryRun ? BalanceViews.plan(state) : BalanceViews.text(state),
-                    json -> BalanceViews.json(json, state));
+                    () -> BalanceViews.json(state));
         }
         return ExitCode.OK;
     }

@@ -10,9 +10,9 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
+import java.util.List;
 import java.util.stream.Collectors;
 
 @Declaration(
@@ -27,7 +27,7 @@ public final class BrokersDescribeCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             DescribeBroker.Result broker = client.brokers().describe(id);
             DescribeLogs.Result logs = client.brokers().logs(id);
-            output.show(invocation.out(), () -> table(broker, logs), json -> json(json, broker, logs));
+            output.show(invocation.out(), () -> table(broker, logs), () -> json(broker, logs));
         }
         return ExitCode.OK;
     }
@@ -66,27 +66,36 @@ public final class BrokersDescribeCommand extends ClientCommand {
                 : Amounts.bytes(logs.usableBytes()) + " free of " + Amounts.bytes(logs.totalBytes());
     }
 
-    private static void json(JsonWriter json, DescribeBroker.Result broker, DescribeLogs.Result logs) {
-        json.object();
-        BrokerViews.fields(json, broker.info());
-        json.field("version", broker.version())
-                .field("uptimeMs", broker.uptime().toMillis())
-                .strings("plugins", broker.plugins())
-                .field("replicas", broker.replicas())
-                .field("leads", broker.leaders())
-                .field("logBytes", broker.logBytes())
-                .field("directory", logs.directory())
-                .field("diskBytes", logs.totalBytes())
-                .field("freeBytes", logs.usableBytes())
-                .name("features")
-                .array();
-        broker.features()
-                .forEach(f -> json.object()
-                        .field("name", f.name())
-                        .field("oldest", f.oldest())
-                        .field("newest", f.newest())
-                        .field("used", f.used())
-                        .endObject());
-        json.endArray().endObject();
+    private record DetailsJson(
+            String version,
+            long uptimeMs,
+            List<String> plugins,
+            int replicas,
+            int leads,
+            long logBytes,
+            String directory,
+            long diskBytes,
+            long freeBytes,
+            List<FeatureJson> features) {}
+
+    private record FeatureJson(String name, int oldest, int newest, int used) {}
+
+    private static Object json(DescribeBroker.Result broker, DescribeLogs.Result logs) {
+        List<FeatureJson> features = broker.features().stream()
+                .map(each -> new FeatureJson(each.name(), each.oldest(), each.newest(), each.used()))
+                .toList();
+        return BrokerViews.json(
+                broker.info(),
+                new DetailsJson(
+                        broker.version(),
+                        broker.uptime().toMillis(),
+                        broker.plugins(),
+                        broker.replicas(),
+                        broker.leaders(),
+                        broker.logBytes(),
+                        logs.directory(),
+                        logs.totalBytes(),
+                        logs.usableBytes(),
+                        features));
     }
 }

@@ -16,6 +16,7 @@ import io.gokafka.cli.text.Amounts;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -80,9 +81,7 @@ public final class BrokersDrainCommand extends ClientCommand {
             if (cancel) {
                 client.balance().cancelDrain(id);
                 output.showLine(
-                        invocation.out(),
-                        "broker " + id + " is no longer drained",
-                        json -> json.object().field("undrained", id.value()).endObject());
+                        invocation.out(), "broker " + id + " is no longer drained", () -> Map.of("undrained", id));
             } else {
                 client.balance().drain(id);
                 show(invocation, id, awaitHandover(client, id).alone());
@@ -120,9 +119,8 @@ public final class BrokersDrainCommand extends ClientCommand {
                                 ? ""
                                 : "\nIt hosts the only replica of " + Amounts.plural(alone, "partition")
                                         + ", which will be offline while the broker is down."),
-                json -> json.object()
-                        .field("drained", id.value())
-                        .field("onlyReplicas", alone)
-                        .endObject());
+                () -> new DrainedJson(id, alone));
     }
+
+    private record DrainedJson(BrokerId drained, long onlyReplicas) {}
 }

@@ -8,13 +8,14 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 @Declaration(summary = "list the brokers in the cluster", examples = "gokafka brokers list", details = """
                 Shows each broker's ID, Kafka node ID, whether it is alive or being removed, metadata quorum role,
@@ -33,7 +34,7 @@ public final class BrokersListCommand extends ClientCommand {
                 OutageWarnings outages = new OutageWarnings(invocation, client)) {
             Metadata.Result cluster = client.brokers().cluster();
             FeatureLevels levels = new FeatureLevels(client.brokers().describeAll(TIMEOUT));
-            output.show(invocation.out(), () -> table(cluster, levels), json -> json(json, cluster, levels));
+            output.show(invocation.out(), () -> table(cluster, levels), () -> json(cluster, levels));
             warnOfOpenPorts(invocation, levels.brokers());
             noteHold(invocation, levels);
             if (!levels.brokers().isEmpty()) { // no broker describes itself to a user who may not describe the cluster
@@ -56,7 +57,7 @@ public final class BrokersListCommand extends ClientCommand {
         invocation.out().flush();
         open.forEach(broker -> invocation
                 .err()
-                .println(Texts.printable("warning: " + broker.info().id()
+                .println(TerminalText.printable("warning: " + broker.info().id()
                         + " accepts connections from anyone, without TLS or authentication: "
                         + String.join(", ", broker.openPorts()))));
         if (!open.isEmpty()) {
@@ -114,29 +115,36 @@ public final class BrokersListCommand extends ClientCommand {
         return cells.toArray();
     }
 
-    private static void json(JsonWriter json, Metadata.Result cluster, FeatureLevels levels) {
-        json.object()
-                .field("clusterId", cluster.clusterId())
-                .field("featureLevel", levels.used())
-                .name("brokers")
-                .array();
-        for (BrokerInfo broker : cluster.brokers()) {
-            json.object();
-            BrokerViews.fields(json, broker);
-            json.field("metadata", role(cluster, broker))
-                    .field("leads", leads(cluster, broker))
-                    .field("replicas", replicas(cluster, broker));
-            levels.known(broker.id()).ifPresent(level -> json.field("knownFeatureLevel", level));
-            if (levels.holders().contains(broker.id().value())) {
-                json.name("holdsFeatureLevel").value(true);
-            }
-            levels.brokers().stream()
-                    .filter(told -> told.info().id().equals(broker.id())
-                            && !told.openPorts().isEmpty())
-                    .forEach(told -> json.strings("openPorts", told.openPorts()));
-            json.endObject();
-        }
-        json.endArray().endObject();
+    private record ClusterJson(String clusterId, int featureLevel, List<Object> brokers) {}
+
+    private record DetailsJson(
+            String metadata,
+            long leads,
+            long replicas,
+            Optional<Integer> knownFeatureLevel,
+            Optional<Boolean> holdsFeatureLevel,
+            Optional<List<String>> openPorts) {}
+
+    private static ClusterJson json(Metadata.Result cluster, FeatureLevels levels) {
+        return new ClusterJson(
+                cluster.clusterId(),
+                levels.used(),
+                cluster.brokers().stream()
+                        .map(broker -> BrokerViews.json(broker, details(cluster, levels, broker)))
+                        .toList());
+    }
+
+    private static DetailsJson details(Metadata.Result cluster, FeatureLevels levels, BrokerInfo broker) {
+        return new DetailsJson(
+                role(cluster, broker),
+                leads(cluster, broker),
+                replicas(cluster, broker),
+                levels.known(broker.id()),
+                levels.holders().contains(broker.id().value()) ? Optional.of(true) : Optional.empty(),
+                levels.brokers().stream()
+                        .filter(described -> described.info().id().equals(broker.id()))
+                        .findFirst()
+                        .flatMap(described -> Json.unlessEmpty(described.openPorts())));
     }
 
     private static String role(Metadata.Result cluster, BrokerInfo broker) {

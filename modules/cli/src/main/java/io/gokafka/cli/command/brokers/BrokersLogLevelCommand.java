@@ -44,10 +44,7 @@ public final class BrokersLogLevelCommand extends ClientCommand {
                 String changed = logger.equals("io.gokafka") ? "root" : logger;
                 table.row(changed, levels.getOrDefault(changed, level));
             }
-            output.show(invocation.out(), () -> table, json -> {
-                levels.forEach(json.object()::field);
-                json.endObject();
-            });
+            output.show(invocation.out(), () -> table, () -> levels);
         }
         return ExitCode.OK;
     }

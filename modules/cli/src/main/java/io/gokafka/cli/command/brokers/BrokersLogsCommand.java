@@ -7,7 +7,6 @@ import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.Comparator;
@@ -26,7 +25,7 @@ public final class BrokersLogsCommand extends ClientCommand {
             List<DescribeLogs.Log> logs = result.logs().stream()
                     .sorted(Comparator.comparing(DescribeLogs.Log::partition))
                     .toList();
-            output.show(invocation.out(), () -> table(logs), json -> json(json, result, logs));
+            output.show(invocation.out(), () -> table(logs), () -> json(result, logs));
         }
         return ExitCode.OK;
     }
@@ -37,19 +36,18 @@ public final class BrokersLogsCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, DescribeLogs.Result result, List<DescribeLogs.Log> logs) {
-        json.object()
-                .field("directory", result.directory())
-                .field("diskBytes", result.totalBytes())
-                .field("freeBytes", result.usableBytes())
-                .name("logs")
-                .array();
-        logs.forEach(log -> json.object()
-                .field("topic", log.partition().topic())
-                .field("partition", log.partition().partition())
-                .field("bytes", log.bytes())
-                .field("behind", log.lag())
-                .endObject());
-        json.endArray().endObject();
+    private record LogsJson(String directory, long diskBytes, long freeBytes, List<LogJson> logs) {}
+
+    private record LogJson(String topic, int partition, long bytes, long behind) {}
+
+    private static LogsJson json(DescribeLogs.Result result, List<DescribeLogs.Log> logs) {
+        return new LogsJson(
+                result.directory(),
+                result.totalBytes(),
+                result.usableBytes(),
+                logs.stream()
+                        .map(log -> new LogJson(
+                                log.partition().topic(), log.partition().partition(), log.bytes(), log.lag()))
+                        .toList());
     }
 }

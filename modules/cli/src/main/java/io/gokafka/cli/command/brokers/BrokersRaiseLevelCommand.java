@@ -33,12 +33,7 @@ public final class BrokersRaiseLevelCommand extends ClientCommand {
             output.showLine(
                     invocation.out(),
                     sentence(result),
-                    json -> json.object()
-                            .field("previousLevel", result.previousLevel())
-                            .field("featureLevel", result.level())
-                            .name("dryRun")
-                            .value(dryRun)
-                            .endObject());
+                    () -> new RaisedJson(result.previousLevel(), result.level(), dryRun));
         }
         return ExitCode.OK;
     }
@@ -61,4 +56,6 @@ public final class BrokersRaiseLevelCommand extends ClientCommand {
         return (dryRun ? "would raise" : "raised") + " the feature level from " + result.previousLevel() + " to "
                 + result.level();
     }
+
+    private record RaisedJson(int previousLevel, int featureLevel, boolean dryRun) {}
 }

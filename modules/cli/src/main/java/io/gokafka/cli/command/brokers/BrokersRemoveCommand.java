@@ -13,6 +13,7 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import java.time.Duration;
+import java.util.Map;
 
 @Declaration(
         arguments = "ID",
@@ -60,10 +61,7 @@ public final class BrokersRemoveCommand extends ClientCommand {
                     .ifPresent(warning -> invocation.err().println("warning: " + warning));
             removeWhileMoving(client, id, progress);
         }
-        output.showLine(
-                invocation.out(),
-                "removed broker " + id,
-                json -> json.object().field("removed", id.value()).endObject());
+        output.showLine(invocation.out(), "removed broker " + id, () -> Map.of("removed", id));
     }
 
     /** Throttled moves can take hours. Without {@code --timeout}, the command gives up only when they stand still. */
@@ -84,9 +82,6 @@ public final class BrokersRemoveCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             client.brokers().cancelRemoval(id);
         }
-        output.showLine(
-                invocation.out(),
-                "canceled the removal of broker " + id,
-                json -> json.object().field("kept", id.value()).endObject());
+        output.showLine(invocation.out(), "canceled the removal of broker " + id, () -> Map.of("kept", id));
     }
 }

@@ -12,7 +12,6 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
@@ -67,7 +66,7 @@ public final class BrokersThrottleCommand extends ClientCommand {
             }
             DescribeThrottles.Result rates = client.brokers().throttles();
             List<Optional<BrokerId>> rows = broker.isPresent() ? List.of(broker) : rows(rates);
-            output.show(invocation.out(), () -> table(rates, rows), json -> json(json, rates, rows));
+            output.show(invocation.out(), () -> table(rates, rows), () -> json(rates, rows));
         }
         return ExitCode.OK;
     }
@@ -116,17 +115,12 @@ public final class BrokersThrottleCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, DescribeThrottles.Result rates, List<Optional<BrokerId>> rows) {
-        json.array();
-        for (Optional<BrokerId> row : rows) {
-            json.object()
-                    .field("broker", row.map(BrokerId::value).orElse(null))
-                    .field("send", rates.send(row))
-                    .field("receive", rates.receive(row))
-                    .field("source", source(rates, row))
-                    .endObject();
-        }
-        json.endArray();
+    private record ThrottleJson(@Nullable BrokerId broker, long send, long receive, String source) {}
+
+    private static List<ThrottleJson> json(DescribeThrottles.Result rates, List<Optional<BrokerId>> rows) {
+        return rows.stream()
+                .map(row -> new ThrottleJson(row.orElse(null), rates.send(row), rates.receive(row), source(rates, row)))
+                .toList();
     }
 
     private static String source(DescribeThrottles.Result rates, Optional<BrokerId> broker) {

@@ -59,7 +59,7 @@ public final class StatusCommand extends ClientCommand {
         output.showLine(
                 out,
                 (name.isEmpty() ? "" : "Name:       " + name + "\n") + StatusViews.text(status),
-                json -> StatusViews.json(json, status));
+                () -> StatusJson.of(status));
         out.flush();
     }
 }

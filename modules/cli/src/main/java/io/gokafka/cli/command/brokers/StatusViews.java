@@ -2,14 +2,12 @@ package io.gokafka.cli.command.brokers;
 
 import io.gokafka.api.BrokerInfo;
 import io.gokafka.api.request.DescribeStatus;
-import io.gokafka.api.request.DescribeUsage;
 import io.gokafka.cli.command.backups.BackupViews;
 import io.gokafka.cli.command.groups.QueueViews;
 import io.gokafka.cli.command.links.LinkViews;
 import io.gokafka.cli.command.topics.MoveViews;
 import io.gokafka.cli.command.topics.TopicViews;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -109,62 +107,5 @@ final class StatusViews {
 
     private static String rate(double bytes) {
         return Amounts.bytes(Math.round(bytes)) + "/s";
-    }
-
-    static void json(JsonWriter json, DescribeStatus.Result status) {
-        DescribeStatus.Counts counts = status.counts();
-        json.object()
-                .field("clusterId", status.clusterId())
-                .strings("attention", status.attention())
-                .field("topics", counts.topics())
-                .field("partitions", counts.partitions())
-                .field("withoutLeader", counts.withoutLeader())
-                .field("underReplicated", counts.underReplicated())
-                .field("groups", counts.groups());
-        status.balance().ifPresent(balance -> BalanceViews.json(json.name("balance"), balance));
-        status.backups().ifPresent(backups -> BackupViews.json(json.name("backups"), backups));
-        if (!status.links().isEmpty()) {
-            LinkViews.json(json.name("links"), status.links());
-        }
-        if (!status.queues().isEmpty()) {
-            QueueViews.json(json.name("queues"), status.queues());
-        }
-        rates(json, status.rates()).name("brokers").array();
-        for (DescribeStatus.Broker broker : status.brokers()) {
-            BrokerViews.fields(json.object(), broker.info());
-            rates(json, broker.rates())
-                    .field("version", broker.version())
-                    .field("leads", broker.leaders())
-                    .field("replicas", broker.replicas())
-                    .field("logBytes", broker.bytes())
-                    .field("diskBytes", broker.disk().total())
-                    .field("diskFreeBytes", broker.disk().free())
-                    .field("setAsideBytes", broker.disk().setAside())
-                    .endObject();
-        }
-        json.endArray().name("moves").array();
-        for (DescribeStatus.Move move : status.moves()) {
-            json.object()
-                    .field("topic", move.partition().topic())
-                    .field("partition", move.partition().partition())
-                    .strings("to", move.to())
-                    .field("copied", move.copied())
-                    .field("total", move.total());
-            move.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
-            json.endObject();
-        }
-        json.endArray().endObject();
-    }
-
-    private static JsonWriter rates(JsonWriter json, DescribeUsage.Traffic rates) {
-        return json.name("rates")
-                .object()
-                .name("recordsIn")
-                .value(rates.recordsIn())
-                .name("bytesIn")
-                .value(rates.bytesIn())
-                .name("bytesOut")
-                .value(rates.bytesOut())
-                .endObject();
     }
 }

@@ -16,6 +16,7 @@ import io.gokafka.client.ClientConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ public final class ContextsAddCommand implements Command {
                 invocation.out(),
                 "saved context " + name + " in " + contexts.file(name) + "; try 'gokafka status --context " + name
                         + "'",
-                json -> json.object().field("saved", name).endObject());
+                () -> Map.of("saved", name));
         return ExitCode.OK;
     }
 }

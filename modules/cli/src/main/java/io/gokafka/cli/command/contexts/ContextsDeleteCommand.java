@@ -8,6 +8,7 @@ import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.context.Contexts;
 import io.gokafka.cli.error.ExitCode;
 import java.io.IOException;
+import java.util.Map;
 
 @Declaration(
         arguments = "NAME",
@@ -21,10 +22,7 @@ public final class ContextsDeleteCommand implements Command {
     public ExitCode run(Invocation invocation) throws IOException {
         String name = invocation.plain().last("NAME");
         Contexts.required(invocation.terminal()).delete(name);
-        output.showLine(
-                invocation.out(),
-                "deleted context " + name,
-                json -> json.object().field("deleted", name).endObject());
+        output.showLine(invocation.out(), "deleted context " + name, () -> Map.of("deleted", name));
         return ExitCode.OK;
     }
 }

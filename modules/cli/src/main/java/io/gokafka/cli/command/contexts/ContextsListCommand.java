@@ -10,6 +10,7 @@ import io.gokafka.cli.context.Contexts;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.ClientConfig;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,17 +37,18 @@ public final class ContextsListCommand implements Command {
                                 .toList()));
         Table table = Table.of("CONTEXT", "CURRENT", "BROKERS");
         all.forEach((name, brokers) -> table.row(name, name.equals(selected) ? "yes" : "", String.join(",", brokers)));
-        output.show(invocation.out(), () -> table, json -> {
-            json.array();
-            all.forEach((name, brokers) -> json.object()
-                    .field("name", name)
-                    .name("inUse")
-                    .value(name.equals(selected))
-                    .strings("brokers", brokers)
-                    .field("file", contexts.file(name).toString())
-                    .endObject());
-            json.endArray();
-        });
+        output.show(
+                invocation.out(),
+                () -> table,
+                () -> all.entrySet().stream()
+                        .map(each -> new ContextJson(
+                                each.getKey(),
+                                each.getKey().equals(selected),
+                                each.getValue(),
+                                contexts.file(each.getKey())))
+                        .toList());
         return ExitCode.OK;
     }
+
+    private record ContextJson(String name, boolean inUse, List<String> brokers, Path file) {}
 }

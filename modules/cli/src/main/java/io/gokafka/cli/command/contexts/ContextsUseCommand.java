@@ -12,6 +12,7 @@ import io.gokafka.cli.error.ExitCode;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 @Declaration(
         arguments = "[NAME]",
@@ -38,7 +39,9 @@ public final class ContextsUseCommand implements Command {
         output.showLine(
                 invocation.out(),
                 name.map(chosen -> "using context " + chosen).orElse("cleared the current context"),
-                json -> json.object().field("inUse", name.orElse(null)).endObject());
+                () -> new SelectionJson(name.orElse(null)));
         return ExitCode.OK;
     }
+
+    private record SelectionJson(@Nullable String inUse) {}
 }

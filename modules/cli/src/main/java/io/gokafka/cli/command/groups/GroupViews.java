@@ -6,9 +6,8 @@ import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.GroupType;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,9 +51,10 @@ final class GroupViews {
     }
 
     static String heading(DescribeGroup.Result group) {
-        return "Group:     " + Texts.printable(group.name()) + "\nType:      " + type(group.type()) + "\nState:     "
+        return "Group:     " + TerminalText.printable(group.name()) + "\nType:      " + type(group.type())
+                + "\nState:     "
                 + state(group.state()) + "\nAssignor:  "
-                + (group.protocol().isEmpty() ? "-" : Texts.printable(group.protocol()))
+                + (group.protocol().isEmpty() ? "-" : TerminalText.printable(group.protocol()))
                 + "\nMembers:   " + group.members().size() + "\n\n";
     }
 
@@ -82,62 +82,6 @@ final class GroupViews {
                 row.member().map(DescribeGroup.Member::id).orElse(""),
                 row.member().map(m -> m.clientId() + "@" + m.remote()).orElse("")));
         return table;
-    }
-
-    static void json(JsonWriter json, DescribeGroup.Result group, List<Row> rows) {
-        fields(json.object(), group).name("partitions").array();
-        rows.forEach(row -> row(json, row));
-        json.endArray().endObject();
-    }
-
-    /** What groups of all types have. */
-    static JsonWriter fields(JsonWriter json, DescribeGroup.Result group) {
-        json.field("name", group.name())
-                .field("type", type(group.type()))
-                .field("protocolType", group.protocolType())
-                .field("state", state(group.state()))
-                .field("assignor", group.protocol())
-                .field("epoch", group.epoch())
-                .name("members")
-                .array();
-        group.members().forEach(m -> member(json, m));
-        return json.endArray();
-    }
-
-    private static void member(JsonWriter json, DescribeGroup.Member member) {
-        json.object()
-                .field("id", member.id())
-                .field("clientId", member.clientId())
-                .field("remote", member.remote())
-                .field("instanceId", member.more().instanceId().orElse(null))
-                .field("rack", member.more().rack().orElse(null))
-                .field("topicPattern", member.more().topicPattern().orElse(null))
-                .field("epoch", member.epoch())
-                .strings("topics", member.topics())
-                .strings("assigned", member.assigned())
-                .strings("target", member.more().target())
-                .endObject();
-    }
-
-    private static void row(JsonWriter json, Row row) {
-        json.object()
-                .field("topic", row.partition().topic())
-                .field("partition", row.partition().partition());
-        number(json, "committed", row.committed());
-        number(json, "start", row.start());
-        number(json, "end", row.end());
-        number(json, "lag", row.lag());
-        json.field("member", row.member().map(DescribeGroup.Member::id).orElse(null))
-                .endObject();
-    }
-
-    static void number(JsonWriter json, String name, OptionalLong number) {
-        json.name(name);
-        if (number.isPresent()) {
-            json.value(number.getAsLong());
-        } else {
-            json.value(null);
-        }
     }
 
     static String text(OptionalLong number) {

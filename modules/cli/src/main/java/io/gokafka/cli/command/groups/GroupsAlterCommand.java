@@ -9,6 +9,7 @@ import io.gokafka.cli.command.shared.SettingOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
+import java.util.Map;
 
 @Declaration(
         arguments = "NAME",
@@ -30,10 +31,7 @@ public final class GroupsAlterCommand extends ClientCommand {
             client.groups().alterSettings(name, changes);
         }
         changes.forEach(change -> warnOfPrefix(invocation, change));
-        output.showLine(
-                invocation.out(),
-                "altered group " + name,
-                json -> json.object().field("altered", name).endObject());
+        output.showLine(invocation.out(), "altered group " + name, () -> Map.of("altered", name));
         return ExitCode.OK;
     }
 

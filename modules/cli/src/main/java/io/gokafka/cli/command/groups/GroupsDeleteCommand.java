@@ -13,6 +13,7 @@ import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -49,10 +50,7 @@ public final class GroupsDeleteCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             client.groups().delete(name);
         }
-        output.showLine(
-                invocation.out(),
-                "deleted group " + name,
-                json -> json.object().field("deleted", name).endObject());
+        output.showLine(invocation.out(), "deleted group " + name, () -> Map.of("deleted", name));
         return ExitCode.OK;
     }
 
@@ -98,20 +96,15 @@ public final class GroupsDeleteCommand extends ClientCommand {
         if (isDryRun && !output.isJson()) {
             Table table = Table.of("GROUP");
             deleted.forEach(table::row);
-            output.show(invocation.out(), () -> table, _ -> {});
+            invocation.out().text(table.render());
         }
         String counts = deleted.size() + " of " + Amounts.plural(deleted.size() + kept, "matching group")
                 + (kept > 0 ? "; the rest still have members" : "");
         output.showLine(
                 invocation.out(),
                 isDryRun ? "nothing was changed: would delete " + counts : "deleted " + counts,
-                json -> {
-                    json.object()
-                            .name("dryRun")
-                            .value(isDryRun)
-                            .field("kept", kept)
-                            .strings("groups", deleted)
-                            .endObject();
-                });
+                () -> new DeletedJson(isDryRun, kept, deleted));
     }
+
+    private record DeletedJson(boolean dryRun, int kept, List<String> groups) {}
 }

@@ -53,7 +53,7 @@ public final class GroupsDeleteOffsetsCommand extends ClientCommand {
             output.showLine(
                     invocation.out(),
                     "deleted " + Amounts.plural(committed.size(), "offset") + " from group " + group,
-                    json -> json.object().field("deleted", committed.size()).endObject());
+                    () -> Map.of("deleted", committed.size()));
         }
         return ExitCode.OK;
     }

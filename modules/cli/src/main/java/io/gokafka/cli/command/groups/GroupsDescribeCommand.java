@@ -33,8 +33,7 @@ public final class GroupsDescribeCommand extends ClientCommand {
             DescribeGroup.Result group = ClassicMembers.readable(client.groups().describe(name));
             if (group.type() == GroupType.SHARE) {
                 QueueViews.Queue queue = ShareGroups.describe(client, group);
-                output.showLine(
-                        invocation.out(), QueueViews.text(queue).stripTrailing(), json -> QueueViews.json(json, queue));
+                output.showLine(invocation.out(), QueueViews.text(queue).stripTrailing(), () -> QueueJson.of(queue));
                 outages.unanswered(queue.partitions().stream());
                 return ExitCode.OK;
             }
@@ -45,7 +44,7 @@ public final class GroupsDescribeCommand extends ClientCommand {
             if (!output.isJson() && !group.members().isEmpty()) {
                 invocation.out().text(GroupViews.members(group).render() + "\n");
             }
-            output.show(invocation.out(), () -> GroupViews.table(rows), json -> GroupViews.json(json, group, rows));
+            output.show(invocation.out(), () -> GroupViews.table(rows), () -> GroupJson.withOffsets(group, rows));
             outages.unanswered(
                     "partition",
                     rows.stream().filter(row -> row.end().isEmpty()).map(GroupViews.Row::partition));

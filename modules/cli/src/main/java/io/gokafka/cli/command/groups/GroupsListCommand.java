@@ -8,12 +8,13 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 @Declaration(
         summary = "list consumer groups and share groups with their lag",
@@ -46,7 +47,10 @@ public final class GroupsListCommand extends ClientCommand {
                             .map(group -> new Row(group, OptionalLong.empty()))
                             .toList()
                     : withLag(invocation, outages, new LagReader(client), groups);
-            output.show(invocation.out(), () -> table(rows), json -> json(json, rows));
+            output.show(
+                    invocation.out(),
+                    () -> table(rows),
+                    () -> rows.stream().map(GroupsListCommand::json).toList());
         }
         return ExitCode.OK;
     }
@@ -78,19 +82,22 @@ public final class GroupsListCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, List<Row> rows) {
-        json.array();
-        for (Row row : rows) {
-            ListGroups.Group group = row.group();
-            json.object()
-                    .field("name", group.name())
-                    .field("type", GroupViews.type(group.type()))
-                    .field("protocolType", group.protocolType())
-                    .field("state", GroupViews.state(group.state()))
-                    .field("members", group.members());
-            GroupViews.number(json, "lag", row.lag());
-            json.endObject();
-        }
-        json.endArray();
+    private record RowJson(
+            String name,
+            String type,
+            String protocolType,
+            String state,
+            int members,
+            @Nullable Long lag) {}
+
+    private static RowJson json(Row row) {
+        ListGroups.Group group = row.group();
+        return new RowJson(
+                group.name(),
+                GroupViews.type(group.type()),
+                group.protocolType(),
+                GroupViews.state(group.state()),
+                group.members(),
+                Json.orNull(row.lag()));
     }
 }

@@ -9,12 +9,12 @@ import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.ProducerFencedException;
 import io.gokafka.client.Redrive;
 import io.gokafka.client.TransactionAbortedException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ public final class GroupsRedriveCommand extends ClientCommand {
         } catch (TransactionAbortedException e) {
             throw CliException.failed(e.getMessage() + "; no records were lost, so rerun the command to continue", e);
         }
-        output.showLine(invocation.out(), text(result), json -> json(json, result));
+        output.showLine(invocation.out(), text(result), () -> json(result));
         if (result.missing() > 0) {
             throw CliException.failed(
                     Amounts.plural(result.missing(), "dead-letter record")
@@ -93,15 +93,11 @@ public final class GroupsRedriveCommand extends ClientCommand {
                 + (result.duplicates() > 0 ? ", skipping " + Amounts.plural(result.duplicates(), "duplicate") : "");
     }
 
-    private void json(JsonWriter json, Redrive.Result result) {
-        json.object()
-                .name("dryRun")
-                .value(dryRun)
-                .field("from", result.source())
-                .field("sent", result.sent())
-                .field("duplicates", result.duplicates())
-                .field("missing", result.missing())
-                .strings("firstMissing", result.firstMissing())
-                .endObject();
+    private record RedriveJson(
+            boolean dryRun, String from, long sent, long duplicates, long missing, List<String> firstMissing) {}
+
+    private RedriveJson json(Redrive.Result result) {
+        return new RedriveJson(
+                dryRun, result.source(), result.sent(), result.duplicates(), result.missing(), result.firstMissing());
     }
 }

@@ -8,6 +8,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +51,7 @@ public final class GroupsRemoveMemberCommand extends ClientCommand {
             client.groups().removeMember(group, new LeaveGroup.Member(id, staticName, reason));
         }
         String who = staticName.orElse(id);
-        output.showLine(
-                invocation.out(),
-                "removed " + who + " from group " + group,
-                json -> json.object().field("removed", who).endObject());
+        output.showLine(invocation.out(), "removed " + who + " from group " + group, () -> Map.of("removed", who));
         return ExitCode.OK;
     }
 }

@@ -21,7 +21,6 @@ import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.StartPosition;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
@@ -30,7 +29,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +150,7 @@ public final class GroupsResetCommand extends ClientCommand {
             if (exports) {
                 moves.stream().map(OffsetsFile::line).forEach(invocation.out()::line);
             } else {
-                output.show(invocation.out(), () -> table(moves), json -> json(json, moves));
+                output.show(invocation.out(), () -> table(moves), () -> json(moves));
             }
             if (dryRun && !output.isJson()) {
                 invocation.out().flush();
@@ -275,15 +273,20 @@ public final class GroupsResetCommand extends ClientCommand {
         return table;
     }
 
-    private void json(JsonWriter json, List<GroupReset.Move> moves) {
-        json.object().name("dryRun").value(dryRun).name("partitions").array();
-        for (GroupReset.Move move : moves) {
-            json.object()
-                    .field("topic", move.partition().topic())
-                    .field("partition", move.partition().partition());
-            GroupViews.number(json, "from", move.before().map(OptionalLong::of).orElseGet(OptionalLong::empty));
-            json.field("to", move.after()).endObject();
-        }
-        json.endArray().endObject();
+    private record ResetJson(boolean dryRun, List<PartitionJson> partitions) {}
+
+    private record PartitionJson(
+            String topic, int partition, @Nullable Long from, long to) {}
+
+    private ResetJson json(List<GroupReset.Move> moves) {
+        return new ResetJson(
+                dryRun,
+                moves.stream()
+                        .map(move -> new PartitionJson(
+                                move.partition().topic(),
+                                move.partition().partition(),
+                                move.before().orElse(null),
+                                move.after()))
+                        .toList());
     }
 }

@@ -21,8 +21,7 @@ public final class GroupsSettingsCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
             List<DescribeConfig.Entry> settings = client.groups().settings(name);
-            output.show(
-                    invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));
+            output.show(invocation.out(), () -> SettingViews.table(settings), () -> SettingViews.json(settings));
         }
         return ExitCode.OK;
     }

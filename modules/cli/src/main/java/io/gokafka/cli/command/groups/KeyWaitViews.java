@@ -4,11 +4,9 @@ import io.gokafka.api.request.KeyWaits;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.QueueSummary;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** What a queue that is ordered by key adds to {@link QueueViews}. An unordered queue adds nothing. */
@@ -67,40 +65,7 @@ final class KeyWaitViews {
     }
 
     private static String text(BlockingKey key) {
-        return (key.isBase64() ? "base64:" + key.text() : "'" + Texts.printable(key.text()) + "'")
+        return (key.isBase64() ? "base64:" + key.text() : "'" + TerminalText.printable(key.text()) + "'")
                 + (key.isCut() ? "..." : "");
-    }
-
-    static void queueFields(JsonWriter json, QueueViews.Queue queue) {
-        if (queue.isOrderedByKey()) {
-            json.name("orderedByKey").value(true);
-            GroupViews.number(json, "blocked", QueueSummary.blocked(queue.partitions()));
-        }
-    }
-
-    static void partitionFields(JsonWriter json, QueueViews.Queue queue, QueueFigures partition) {
-        if (partition.orderedByKey()) {
-            json.name("keyWaits");
-            partition
-                    .keyWaits()
-                    .ifPresentOrElse(waits -> json(json, waits, queue.blockingKey(partition)), () -> json.raw("null"));
-        }
-    }
-
-    private static void json(JsonWriter json, KeyWaits waits, Optional<BlockingKey> blockingKey) {
-        json.object()
-                .field("blocked", waits.blocked())
-                .field("longestLine", waits.longestLine())
-                .field("blockingOffset", waits.blockingOffset());
-        json.name("holdsUpOthers").value(waits.holdsUpOthers());
-        blockingKey.ifPresent(key -> {
-            json.name("blockingKey").object().field("text", key.text()).field("size", key.size());
-            json.name("base64")
-                    .value(key.isBase64())
-                    .name("cut")
-                    .value(key.isCut())
-                    .endObject();
-        });
-        json.endObject();
     }
 }

@@ -4,9 +4,8 @@ import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.QueueFigures;
 import io.gokafka.api.request.QueueSummary;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Share groups as text and JSON. A figure that is not known is a dash, or null. */
+/** Share groups as text. An unknown statistic is shown as a dash. */
 public final class QueueViews {
     private static final int MAX_IN_STATUS = 5;
     private static final List<String> FIGURES = List.of("WAITING", "IN FLIGHT", "RETRIED", "DEAD", "OLDEST");
@@ -59,7 +58,8 @@ public final class QueueViews {
         queue.partitions()
                 .forEach(each ->
                         row(table, queue.sums(List.of(each)), each.topic(), each.partition(), each.startOffset()));
-        return "Group:        " + Texts.printable(group.name()) + "\nType:         " + GroupViews.type(group.type())
+        return "Group:        " + TerminalText.printable(group.name()) + "\nType:         "
+                + GroupViews.type(group.type())
                 + "\nState:        " + GroupViews.state(group.state()) + "\nMembers:      "
                 + group.members().size() + KeyWaitViews.heading(queue)
                 + deadLetters(queue)
@@ -74,7 +74,7 @@ public final class QueueViews {
         if (queue.partitions().size() > 1) {
             wideRow(table, queue.sums(queue.partitions()), "(all)", "");
         }
-        return "Queue:        " + Texts.printable(queue.group().name()) + "\nWorkers:      "
+        return "Queue:        " + TerminalText.printable(queue.group().name()) + "\nWorkers:      "
                 + queue.group().members().size() + KeyWaitViews.heading(queue) + deadLetters(queue) + table.render()
                 + KeyWaitViews.lines(queue)
                 + losses(List.of(queue.sums(queue.partitions())));
@@ -102,7 +102,7 @@ public final class QueueViews {
     private static String losses(List<QueueSummary> queues) {
         List<String> lines = queues.stream()
                 .filter(queue -> queue.dropped().orElse(0) + queue.expired().orElse(0) > 0)
-                .map(queue -> "Queue " + Texts.printable(queue.group()) + " has lost jobs: "
+                .map(queue -> "Queue " + TerminalText.printable(queue.group()) + " has lost jobs: "
                         + queue.dropped().orElse(0) + " dropped without being dead-lettered, "
                         + queue.expired().orElse(0) + " expired before completion.\n")
                 .toList();
@@ -116,22 +116,6 @@ public final class QueueViews {
         return queues > 0 ? "and " + queues + " more; see 'gokafka queues list'\n" : "";
     }
 
-    public static void json(JsonWriter json, Queue queue) {
-        GroupViews.fields(json.object(), queue.group())
-                .field("deadLetterTopic", queue.deadLetterTopic().orElse(null));
-        KeyWaitViews.queueFields(json, queue);
-        fields(json, queue.sums(queue.partitions())).name("partitions").array();
-        for (QueueFigures each : queue.partitions()) {
-            json.object()
-                    .field("topic", each.topic())
-                    .field("partition", each.partition())
-                    .field("startOffset", each.startOffset());
-            KeyWaitViews.partitionFields(json, queue, each);
-            fields(json, queue.sums(List.of(each))).endObject();
-        }
-        json.endArray().endObject();
-    }
-
     /** The queues with the most waiting records, for {@code status}; nothing when there is no queue. */
     public static String statusTable(List<QueueSummary> queues) {
         Table table = table("QUEUE");
@@ -141,13 +125,6 @@ public final class QueueViews {
                 .forEach(queue -> row(table, queue, queue.group()));
         int more = queues.size() - MAX_IN_STATUS;
         return queues.isEmpty() ? "" : "\n" + table.render() + andMore(more) + losses(queues);
-    }
-
-    public static void json(JsonWriter json, List<QueueSummary> queues) {
-        json.array();
-        queues.forEach(queue ->
-                fields(json.object().field("group", queue.group()), queue).endObject());
-        json.endArray();
     }
 
     private static Table table(String... first) {
@@ -189,18 +166,5 @@ public final class QueueViews {
 
     private static Object cell(OptionalLong figure) {
         return figure.isPresent() ? figure.getAsLong() : "";
-    }
-
-    private static JsonWriter fields(JsonWriter json, QueueSummary sums) {
-        GroupViews.number(json, "waiting", sums.waiting());
-        GroupViews.number(json, "inFlight", sums.inFlight());
-        GroupViews.number(json, "retried", sums.retried());
-        GroupViews.number(json, "dead", sums.dead());
-        GroupViews.number(json, "deadPending", sums.deadPending());
-        GroupViews.number(json, "oldestAgeSeconds", sums.oldestAgeSeconds());
-        GroupViews.number(json, "delayed", sums.delayed());
-        GroupViews.number(json, "dropped", sums.dropped());
-        GroupViews.number(json, "expired", sums.expired());
-        return json;
     }
 }

@@ -9,16 +9,15 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Links and their plans, as text and as JSON. */
 public final class LinkViews {
@@ -49,32 +48,6 @@ public final class LinkViews {
                 + section("Notes", plan.notes()) + section("May break applications", plan.differences())
                 + section("Unchecked", plan.unchecked())
                 + section("Blockers", plan.obstacles());
-    }
-
-    public static void json(JsonWriter json, CheckLink.Result plan) {
-        json.object()
-                .field("sourceClusterId", plan.sourceClusterId())
-                .field("groups", plan.groups())
-                .field("queues", plan.queues())
-                .field("schemas", plan.schemas())
-                .field("acls", plan.acls())
-                .field("quotas", plan.quotas())
-                .strings("users", plan.users())
-                .strings("notes", plan.notes())
-                .strings("differences", plan.differences())
-                .strings("unchecked", plan.unchecked())
-                .strings("obstacles", plan.obstacles())
-                .name("topics")
-                .array();
-        for (CheckLink.Topic topic : plan.topics()) {
-            json.object()
-                    .field("name", topic.name())
-                    .field("partitions", topic.partitions())
-                    .field("offsets", topic.offsets());
-            topic.bytes().ifPresent(bytes -> json.field("bytes", bytes));
-            json.endObject();
-        }
-        json.endArray().endObject();
     }
 
     /** Such as "3 copies, lag 1,200, 2.0 MB/s, about 12s left". */
@@ -139,70 +112,9 @@ public final class LinkViews {
         return link.source().stream().map(HostPort::toString).collect(Collectors.joining(","));
     }
 
-    public static void json(JsonWriter json, List<LinkSummary> links) {
-        json.array();
-        links.forEach(link -> fields(json.object(), link).endObject());
-        json.endArray();
-    }
-
-    public static void json(JsonWriter json, DescribeLinks.Link link) {
-        fields(json.object(), link.summary())
-                .field("sourceClusterId", link.sourceClusterId())
-                .field("rateLimit", link.rateLimit())
-                .strings("notCopied", link.notCopied());
-        json(json.name("topics"), link.topics().stream());
-        json.endObject();
-    }
-
-    public static void json(JsonWriter json, Stream<DescribeLinks.Topic> topics) {
-        json.array();
-        topics.forEach(topic -> {
-            json.object()
-                    .field("name", topic.name())
-                    .field("state", word(topic.state()))
-                    .field("note", topic.note())
-                    .name("needsOperator")
-                    .value(topic.needsOperator());
-            topic.lag().ifPresent(lag -> json.field("lag", lag));
-            json.name("partitions").array();
-            for (CopyStatus each : topic.partitions()) {
-                json.object()
-                        .field("partition", each.partition())
-                        .field("state", word(each.state()))
-                        .field("end", each.end())
-                        .field("problem", each.problem());
-                each.sourceEnd().ifPresent(end -> json.field("sourceEnd", end));
-                json.endObject();
-            }
-            json.endArray().endObject();
-        });
-        json.endArray();
-    }
-
-    private static JsonWriter fields(JsonWriter json, LinkSummary link) {
-        json.field("name", link.name())
-                .strings("source", link.source())
-                .name("paused")
-                .value(link.isPaused())
-                .field("copies", link.copies())
-                .field("promoting", link.promoting())
-                .field("promoted", link.promoted())
-                .field("stoppedPartitions", link.stoppedPartitions())
-                .field("failingPartitions", link.failingPartitions())
-                .field("lag", link.lag())
-                .field("bytesPerSecond", link.bytesPerSecond())
-                .strings("attention", link.attention());
-        link.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
-        link.offsetsAgeSeconds().ifPresent(seconds -> json.field("offsetsAgeSeconds", seconds));
-        return json;
-    }
-
     /** Ends a command that has changed a link. */
     static ExitCode changed(OutputOptions output, Invocation invocation, String verb, String name) {
-        output.showLine(
-                invocation.out(),
-                verb + " link " + name,
-                json -> json.object().field(verb, name).endObject());
+        output.showLine(invocation.out(), verb + " link " + name, () -> Map.of(verb, name));
         return ExitCode.OK;
     }
 
@@ -210,7 +122,7 @@ public final class LinkViews {
     static void tellNotCopied(Invocation invocation, List<String> notes) {
         if (!notes.isEmpty()) {
             invocation.terminal().err().println("Not copied:");
-            notes.forEach(note -> invocation.terminal().err().println("- " + Texts.printable(note)));
+            notes.forEach(note -> invocation.terminal().err().println("- " + TerminalText.printable(note)));
         }
     }
 
@@ -222,7 +134,7 @@ public final class LinkViews {
         return count.isPresent() ? Amounts.count(count.getAsLong()) : "";
     }
 
-    private static String word(Enum<?> constant) {
+    static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -2,7 +2,7 @@ package io.gokafka.cli.command.links;
 
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -38,6 +38,6 @@ record LinkWait(Invocation invocation, Duration deadline) {
     }
 
     void tell(String line) {
-        invocation.terminal().err().println(Texts.printable(line));
+        invocation.terminal().err().println(TerminalText.printable(line));
     }
 }

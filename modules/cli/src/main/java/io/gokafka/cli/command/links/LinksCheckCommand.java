@@ -41,7 +41,7 @@ public final class LinksCheckCommand implements Command {
         try (GokafkaClient client = connection.connect(invocation, LinkOptions.TIMEOUT)) {
             SourceSecrets.check(source, connection, client);
             CheckLink.Result plan = client.links().check(source, link.scope(LinkScope.ofTopics("*")));
-            output.showLine(invocation.out(), LinkViews.plan(plan), json -> LinkViews.json(json, plan));
+            output.showLine(invocation.out(), LinkViews.plan(plan), () -> PlanJson.of(plan));
             return plan.obstacles().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
         }
     }

@@ -52,12 +52,10 @@ public final class LinksCreateCommand implements Command {
                     invocation.out(),
                     plan.map(each -> LinkViews.plan(each) + "\n\n").orElse("") + "created link " + name
                             + "; see 'gokafka links status " + name + " --watch'",
-                    json -> {
-                        json.object().field("created", name);
-                        plan.ifPresent(each -> LinkViews.json(json.name("plan"), each));
-                        json.endObject();
-                    });
+                    () -> new CreatedJson(name, plan.map(PlanJson::of)));
         }
         return ExitCode.OK;
     }
+
+    private record CreatedJson(String created, Optional<PlanJson> plan) {}
 }

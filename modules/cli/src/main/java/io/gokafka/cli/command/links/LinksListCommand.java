@@ -21,7 +21,10 @@ public final class LinksListCommand extends ClientCommand {
             Table table = Table.of("LINK", "SOURCE", "PROBLEMS", "STATE");
             links.forEach(link -> table.row(
                     link.name(), LinkViews.source(link), link.attention().size(), LinkViews.summary(link)));
-            output.show(invocation.out(), () -> table, json -> LinkViews.json(json, links));
+            output.show(
+                    invocation.out(),
+                    () -> table,
+                    () -> links.stream().map(LinkJson::of).toList());
         }
         return ExitCode.OK;
     }

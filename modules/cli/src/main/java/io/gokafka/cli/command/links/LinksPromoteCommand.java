@@ -87,7 +87,7 @@ public final class LinksPromoteCommand implements Command {
             output.showLine(
                     invocation.out(),
                     now.stream().map(LinksPromoteCommand::line).collect(Collectors.joining("\n")),
-                    json -> LinkViews.json(json, now.stream()));
+                    () -> now.stream().map(LinkJson::topic).toList());
             if (!cancel && !noWait) {
                 explain(link, now, wait);
             }

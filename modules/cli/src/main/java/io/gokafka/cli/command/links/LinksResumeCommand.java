@@ -46,11 +46,10 @@ public final class LinksResumeCommand implements Command {
                     invocation.out(),
                     "resumed link " + name
                             + (acceptGaps ? "; accepted gaps in " + (gaps.isEmpty() ? "no partitions" : gaps) : ""),
-                    json -> json.object()
-                            .field("resumed", name)
-                            .strings("acceptedGaps", gaps)
-                            .endObject());
+                    () -> new ResumedJson(name, gaps));
         }
         return ExitCode.OK;
     }
+
+    private record ResumedJson(String resumed, List<TopicPartition> acceptedGaps) {}
 }

@@ -59,7 +59,7 @@ public final class LinksStatusCommand implements Command {
         if (watch && !output.isJson()) {
             out.text(Terminal.outputIsScreen() ? CLEAR_SCREEN : "\n");
         }
-        output.showLine(out, LinkViews.text(link, byPartition), json -> LinkViews.json(json, link));
+        output.showLine(out, LinkViews.text(link, byPartition), () -> LinkJson.withTopics(link));
         out.flush();
     }
 }

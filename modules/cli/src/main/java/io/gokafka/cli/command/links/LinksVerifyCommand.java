@@ -15,7 +15,6 @@ import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a link's topics and state with their source. Fails unless this cluster has all that the source had when the command began. */
 @Declaration(
@@ -82,7 +82,12 @@ public final class LinksVerifyCommand implements Command {
         if (results.isEmpty() && state.promoted() == 0) {
             throw CliException.failed("link '" + name + "' has no topics to compare that match '" + topics + "'");
         }
-        output.showLine(invocation.out(), text(results, state), json -> json(json, results));
+        output.showLine(
+                invocation.out(),
+                text(results, state),
+                () -> results.entrySet().stream()
+                        .map(each -> json(each.getKey(), each.getValue()))
+                        .toList());
         LinkViews.tellNotCopied(invocation, state.notes());
         boolean isEqual =
                 results.values().stream().allMatch(each -> each.difference().isEmpty());
@@ -142,17 +147,23 @@ public final class LinksVerifyCommand implements Command {
         return table;
     }
 
-    private static void json(JsonWriter json, Map<TopicPartition, VerifyCopy.Result> results) {
-        json.array();
-        results.forEach((partition, each) -> json.object()
-                .field("topic", partition.topic())
-                .field("partition", partition.partition())
-                .field("upTo", each.next())
-                .field("batches", each.batches())
-                .field("bytes", each.bytes())
-                .field("compactedRecords", each.compactedRecords())
-                .field("difference", each.difference().orElse(null))
-                .endObject());
-        json.endArray();
+    private record PartitionJson(
+            String topic,
+            int partition,
+            long upTo,
+            long batches,
+            long bytes,
+            long compactedRecords,
+            @Nullable String difference) {}
+
+    private static PartitionJson json(TopicPartition partition, VerifyCopy.Result result) {
+        return new PartitionJson(
+                partition.topic(),
+                partition.partition(),
+                result.next(),
+                result.batches(),
+                result.bytes(),
+                result.compactedRecords(),
+                result.difference().orElse(null));
     }
 }

@@ -14,7 +14,6 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.NameValue;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ public final class ObjectStoreCheckCommand implements Command {
                 Optional.ofNullable(config), ServerOptions.brokerEnvironment(invocation.terminal()), overrides));
         try (ObjectStore objects = store.objects()) {
             List<Finding> findings = new StoreCheck(objects, UUID.randomUUID()).run(isReadOnly);
-            output.showLine(invocation.out(), text(store.url(), findings), json -> json(json, store.url(), findings));
+            output.showLine(invocation.out(), text(store.url(), findings), () -> json(store.url(), findings));
             return has(findings, Result.FAILED) ? ExitCode.FAILED : ExitCode.OK;
         }
     }
@@ -87,18 +86,16 @@ public final class ObjectStoreCheckCommand implements Command {
         return table.render() + "\n" + url + verdict + (isReadOnly ? "restores" : "backups and tiered storage");
     }
 
-    private static void json(JsonWriter json, String url, List<Finding> findings) {
-        json.object()
-                .field("store", url)
-                .name("works")
-                .value(!has(findings, Result.FAILED))
-                .name("checks")
-                .array();
-        findings.forEach(finding -> json.object()
-                .field("check", finding.check())
-                .field("result", finding.result().text())
-                .field("detail", finding.detail())
-                .endObject());
-        json.endArray().endObject();
+    private record StoreJson(String store, boolean works, List<CheckJson> checks) {}
+
+    private record CheckJson(String check, String result, String detail) {}
+
+    private static StoreJson json(String url, List<Finding> findings) {
+        return new StoreJson(
+                url,
+                !has(findings, Result.FAILED),
+                findings.stream()
+                        .map(each -> new CheckJson(each.check(), each.result().text(), each.detail()))
+                        .toList());
     }
 }

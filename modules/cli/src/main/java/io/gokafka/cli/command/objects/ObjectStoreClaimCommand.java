@@ -27,12 +27,10 @@ public final class ObjectStoreClaimCommand extends ClientCommand {
                             ? "claimed " + result.store()
                                     + "; 'gokafka status' will report any tiered records that are missing from it"
                             : result.store() + " already belongs to this cluster",
-                    json -> json.object()
-                            .field("store", result.store())
-                            .name("changed")
-                            .value(result.isChanged())
-                            .endObject());
+                    () -> new ClaimJson(result.store(), result.isChanged()));
         }
         return ExitCode.OK;
     }
+
+    private record ClaimJson(String store, boolean changed) {}
 }

@@ -24,8 +24,8 @@ import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.manifest.QueueKeys;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -98,7 +98,7 @@ public final class QueueSetup {
         Optional<GroupType> type = ShareGroups.typeOf(client, group);
         if (type.filter(found -> found != GroupType.SHARE).isPresent()) {
             throw CliException.failed(
-                    "'" + Texts.printable(group) + "' is a consumer group; choose another name for the queue");
+                    "'" + TerminalText.printable(group) + "' is a consumer group; choose another name for the queue");
         }
         List<DescribeConfig.Entry> before = client.groups().settings(group);
 
@@ -271,7 +271,7 @@ public final class QueueSetup {
 
     private void checkDeadLetterTopic(String letters, String topic, String prefix) {
         if (TopicNames.problem(letters).isPresent() || !letters.startsWith(prefix) || letters.equals(topic)) {
-            throw CliException.usage("'" + Texts.printable(letters)
+            throw CliException.usage("'" + TerminalText.printable(letters)
                     + "' cannot be the dead-letter topic; --dead-letter-topic must be a valid topic name that starts with '"
                     + prefix + "' and differs from the job topic");
         }

@@ -10,8 +10,8 @@ import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.manifest.QueueKeys;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -100,21 +100,7 @@ public final class QueuesCreateCommand extends ClientCommand {
             QueueSetup.Result queue = new QueueSetup(client, name)
                     .run(Optional.ofNullable(topic), Optional.ofNullable(partitions), given);
             queue.warnings().forEach(warning -> invocation.err().println("warning: " + warning));
-            output.showLine(
-                    invocation.out(),
-                    text(name, queue),
-                    json -> json.object()
-                            .field("name", name)
-                            .name("created")
-                            .value(queue.isNew())
-                            .field("topic", queue.topic())
-                            .field("deadLetterTopic", queue.setting(DeadLetter.TOPIC_SETTING))
-                            .field("attempts", queue.number(QueueKeys.ATTEMPTS))
-                            .field("pauseMs", queue.number(QueueKeys.PAUSE))
-                            .field("maxPauseMs", queue.number(QueueKeys.MAX_PAUSE))
-                            .name("orderedByKey")
-                            .value(QueueKeys.isOrdered(queue.settings()))
-                            .endObject());
+            output.showLine(invocation.out(), text(name, queue), () -> json(name, queue));
         }
         return ExitCode.OK;
     }
@@ -124,19 +110,41 @@ public final class QueuesCreateCommand extends ClientCommand {
             return Long.toString(
                     Quantities.duration(time.equals("0") ? "0s" : time).toMillis());
         } catch (IllegalArgumentException | ArithmeticException _) {
-            throw CliException.usage(flag + ": '" + Texts.printable(time)
+            throw CliException.usage(flag + ": '" + TerminalText.printable(time)
                     + "' is not a valid duration; use a value such as 500ms, 10s or 5m");
         }
     }
 
     private static String text(String name, QueueSetup.Result queue) {
         return (queue.isNew()
-                        ? "created queue " + Texts.printable(name)
-                        : "queue " + Texts.printable(name) + " already exists")
+                        ? "created queue " + TerminalText.printable(name)
+                        : "queue " + TerminalText.printable(name) + " already exists")
                 + " on topic " + queue.topic() + ": "
                 + (QueueKeys.isOrdered(queue.settings()) ? "ordered by key, " : "") + queue.number(QueueKeys.ATTEMPTS)
                 + " attempts, backoff from " + Quantities.durationText(Duration.ofMillis(queue.number(QueueKeys.PAUSE)))
                 + " to " + Quantities.durationText(Duration.ofMillis(queue.number(QueueKeys.MAX_PAUSE)))
                 + ", dead letters in " + queue.setting(DeadLetter.TOPIC_SETTING);
+    }
+
+    private record CreatedJson(
+            String name,
+            boolean created,
+            String topic,
+            String deadLetterTopic,
+            long attempts,
+            long pauseMs,
+            long maxPauseMs,
+            boolean orderedByKey) {}
+
+    private static CreatedJson json(String name, QueueSetup.Result queue) {
+        return new CreatedJson(
+                name,
+                queue.isNew(),
+                queue.topic(),
+                queue.setting(DeadLetter.TOPIC_SETTING),
+                queue.number(QueueKeys.ATTEMPTS),
+                queue.number(QueueKeys.PAUSE),
+                queue.number(QueueKeys.MAX_PAUSE),
+                QueueKeys.isOrdered(queue.settings()));
     }
 }

@@ -1,5 +1,6 @@
 package io.gokafka.cli.command.queues;
 
+import io.gokafka.cli.command.groups.QueueJson;
 import io.gokafka.cli.command.groups.QueueViews;
 import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.ClientCommand;
@@ -8,8 +9,8 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 
 @Declaration(
         arguments = "NAME",
@@ -23,13 +24,12 @@ public final class QueuesDescribeCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 OutageWarnings outages = new OutageWarnings(invocation, client)) {
             if (!ShareGroups.isShareGroup(client, name)) {
-                throw CliException.failed("queue '" + Texts.printable(name)
+                throw CliException.failed("queue '" + TerminalText.printable(name)
                         + "' does not exist; see 'gokafka queues list', or 'gokafka groups list' for consumer groups");
             }
             QueueViews.Queue queue =
                     ShareGroups.describeWithKeys(client, client.groups().describe(name));
-            output.showLine(
-                    invocation.out(), QueueViews.details(queue).stripTrailing(), json -> QueueViews.json(json, queue));
+            output.showLine(invocation.out(), QueueViews.details(queue).stripTrailing(), () -> QueueJson.of(queue));
             outages.unanswered(queue.partitions().stream());
         }
         return ExitCode.OK;

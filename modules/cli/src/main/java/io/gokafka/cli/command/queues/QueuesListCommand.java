@@ -3,6 +3,7 @@ package io.gokafka.cli.command.queues;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.GroupType;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.cli.command.groups.QueueJson;
 import io.gokafka.cli.command.groups.QueueViews;
 import io.gokafka.cli.command.groups.ShareGroups;
 import io.gokafka.cli.command.shared.ClientCommand;
@@ -28,11 +29,10 @@ public final class QueuesListCommand extends ClientCommand {
                     .filter(group -> group.type() == GroupType.SHARE)
                     .flatMap(group -> describe(client, group.name()).stream())
                     .toList();
-            output.show(invocation.out(), () -> QueueViews.list(queues), json -> {
-                json.array();
-                queues.forEach(queue -> QueueViews.json(json, queue));
-                json.endArray();
-            });
+            output.show(
+                    invocation.out(),
+                    () -> QueueViews.list(queues),
+                    () -> queues.stream().map(QueueJson::of).toList());
             outages.unanswered(queues.stream().flatMap(queue -> queue.partitions().stream()));
         }
         return ExitCode.OK;

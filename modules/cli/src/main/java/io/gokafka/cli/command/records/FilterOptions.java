@@ -7,7 +7,7 @@ import io.gokafka.broker.search.RecordSearch;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.schema.RecordDecoder;
 import io.gokafka.cli.text.Decoding;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
@@ -106,7 +106,7 @@ final class FilterOptions {
         if (decoding.problem().isPresent() && !hasReported) {
             hasReported = true;
             err.println("gokafka: records that cannot be decoded are searched as raw bytes; first error: "
-                    + Texts.printable(decoding.problem().orElseThrow()));
+                    + TerminalText.printable(decoding.problem().orElseThrow()));
         }
         Optional<String> decoded = decoding.text();
         return decoded.isPresent() ? decoded.get() : RecordSearch.text(bytes);

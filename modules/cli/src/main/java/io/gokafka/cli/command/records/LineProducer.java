@@ -221,12 +221,8 @@ final class LineProducer {
         output.showLine(
                 invocation.out(),
                 text,
-                json -> json.object()
-                        .field("topic", topic)
-                        .field("records", deliveries.records())
-                        .field("bytes", deliveries.bytes())
-                        .name("seconds")
-                        .value(time.toMillis() / 1e3)
-                        .endObject());
+                () -> new SummaryJson(topic, deliveries.records(), deliveries.bytes(), time.toMillis() / 1e3));
     }
+
+    private record SummaryJson(String topic, long records, long bytes, double seconds) {}
 }

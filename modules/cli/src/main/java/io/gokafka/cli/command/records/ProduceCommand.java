@@ -257,11 +257,9 @@ public final class ProduceCommand extends ClientCommand {
         output.showLine(
                 invocation.out(),
                 position(sent, Terminal.outputIsScreen()),
-                json -> json.object()
-                        .field("topic", sent.partition().topic())
-                        .field("partition", sent.partition().partition())
-                        .field("offset", sent.offset())
-                        .field("timestamp", sent.timestamp())
-                        .endObject());
+                () -> new SentJson(
+                        sent.partition().topic(), sent.partition().partition(), sent.offset(), sent.timestamp()));
     }
+
+    private record SentJson(String topic, int partition, long offset, long timestamp) {}
 }

@@ -1,8 +1,9 @@
 package io.gokafka.cli.command.schedules;
 
 import io.gokafka.api.request.CancelSchedule.Outcome;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import java.util.Locale;
+import java.util.Map;
 
 /** What {@code schedules cancel} has done with one key. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -24,9 +25,9 @@ record Cancellation(byte[] key, Outcome outcome, boolean isDryRun) {
         };
     }
 
-    void json(JsonWriter json) {
+    Object json() {
         String name =
                 isDryRun && hasSucceeded() ? "would_cancel" : outcome.name().toLowerCase(Locale.ROOT);
-        ScheduleViews.key(json.object(), key).field("outcome", name).endObject();
+        return Json.merge(ScheduleViews.keyJson(key), Map.of("outcome", name));
     }
 }

@@ -2,7 +2,7 @@ package io.gokafka.cli.command.schedules;
 
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.error.CliException;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -19,7 +19,7 @@ final class KeyOptions {
             return isBase64 ? Base64.getDecoder().decode(key) : key.getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {
             throw CliException.usage(
-                    "'" + Texts.printable(key) + "' is not valid Base64; omit --base64 for a text key");
+                    "'" + TerminalText.printable(key) + "' is not valid Base64; omit --base64 for a text key");
         }
     }
 }

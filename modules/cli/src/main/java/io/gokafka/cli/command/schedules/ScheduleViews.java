@@ -1,16 +1,18 @@
 package io.gokafka.cli.command.schedules;
 
-import io.gokafka.api.request.ListSchedules;
 import io.gokafka.api.request.SchedulePage;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Table;
 import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Schedule topics and their waiting records, as text and as JSON. */
 final class ScheduleViews {
@@ -28,16 +30,22 @@ final class ScheduleViews {
         return table;
     }
 
-    static void topics(JsonWriter json, List<TopicSummary> topics) {
-        json.array();
-        for (TopicSummary topic : topics) {
-            json.object().field("topic", topic.name()).field("target", topic.target());
-            number(json, "waiting", topic.page().map(SchedulePage::waiting));
-            number(json, "nextDue", topic.nextDue());
-            number(json, "latenessMs", topic.page().map(page -> page.lateness().toMillis()));
-            json.strings("problems", topic.problems()).endObject();
-        }
-        json.endArray();
+    record TopicJson(
+            String topic,
+            String target,
+            @Nullable Long waiting,
+            @Nullable Long nextDue,
+            @Nullable Long latenessMs,
+            List<String> problems) {}
+
+    static TopicJson json(TopicSummary topic) {
+        return new TopicJson(
+                topic.name(),
+                topic.target(),
+                topic.page().map(SchedulePage::waiting).orElse(null),
+                topic.nextDue().orElse(null),
+                topic.page().map(page -> page.lateness().toMillis()).orElse(null),
+                topic.problems());
     }
 
     static String records(SchedulePage page) {
@@ -59,24 +67,33 @@ final class ScheduleViews {
                 + (page.hasMore() ? "More records are waiting; use --limit, --from or --key to see them.\n" : "");
     }
 
-    static void records(JsonWriter json, String topic, SchedulePage page) {
-        json.object()
-                .field("topic", topic)
-                .field("target", page.target())
-                .field("waiting", page.waiting())
-                .field("latenessMs", page.lateness().toMillis())
-                .strings("problems", page.problems())
-                .strings("lastRefusals", page.lastRefusals());
-        json.name("schedules").array();
-        for (ListSchedules.Schedule record : page.schedules()) {
-            key(json.object(), record.key())
-                    .field("deliverAt", record.deliverAt())
-                    .field("valueBytes", record.valueBytes())
-                    .field("partition", record.partition())
-                    .field("offset", record.offset())
-                    .endObject();
-        }
-        json.endArray().name("hasMore").value(page.hasMore()).endObject();
+    record PageJson(
+            String topic,
+            String target,
+            long waiting,
+            long latenessMs,
+            List<String> problems,
+            List<String> lastRefusals,
+            List<Object> schedules,
+            boolean hasMore) {}
+
+    private record ScheduleJson(long deliverAt, int valueBytes, int partition, long offset) {}
+
+    static PageJson json(String topic, SchedulePage page) {
+        List<Object> schedules = page.schedules().stream()
+                .map(each -> Json.merge(
+                        keyJson(each.key()),
+                        new ScheduleJson(each.deliverAt(), each.valueBytes(), each.partition(), each.offset())))
+                .toList();
+        return new PageJson(
+                topic,
+                page.target(),
+                page.waiting(),
+                page.lateness().toMillis(),
+                page.problems(),
+                page.lastRefusals(),
+                schedules,
+                page.hasMore());
     }
 
     /** A key in a form that the user can type again. */
@@ -84,23 +101,18 @@ final class ScheduleViews {
         return text(key).orElseGet(() -> Base64.getEncoder().encodeToString(key) + " (Base64)");
     }
 
-    static JsonWriter key(JsonWriter json, byte[] key) {
-        Optional<String> text = text(key);
-        return text.isPresent()
-                ? json.field("key", text.get())
-                : json.field("keyBase64", Base64.getEncoder().encodeToString(key));
+    static Map<String, String> keyJson(byte[] key) {
+        return text(key)
+                .map(text -> Map.of("key", text))
+                .orElseGet(() -> Map.of("keyBase64", Base64.getEncoder().encodeToString(key)));
     }
 
     /** A binary number can be valid UTF-8, but no command line carries its zero bytes. */
     private static Optional<String> text(byte[] key) {
-        return Texts.utf8(key).filter(text -> Texts.printable(text).equals(text));
-    }
-
-    private static void number(JsonWriter json, String name, Optional<Long> value) {
-        value.ifPresentOrElse(number -> json.field(name, number), () -> json.field(name, null));
+        return Texts.utf8(key).filter(text -> TerminalText.printable(text).equals(text));
     }
 
     private static String fact(String label, String value) {
-        return String.format(Locale.ROOT, "%-15s", label + ":") + Texts.printable(value) + "\n";
+        return String.format(Locale.ROOT, "%-15s", label + ":") + TerminalText.printable(value) + "\n";
     }
 }

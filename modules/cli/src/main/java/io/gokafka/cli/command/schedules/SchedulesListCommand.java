@@ -14,6 +14,7 @@ import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.TargetOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Json;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Schedules;
 import java.util.ArrayList;
@@ -94,7 +95,9 @@ public final class SchedulesListCommand extends ClientCommand {
                             .toList(),
                     topic -> TopicSummary.read(client, topic));
             output.show(
-                    invocation.out(), () -> ScheduleViews.topics(topics), json -> ScheduleViews.topics(json, topics));
+                    invocation.out(),
+                    () -> ScheduleViews.topics(topics),
+                    () -> topics.stream().map(ScheduleViews::json).toList());
             return topics.stream().anyMatch(TopicSummary::hasFailed) ? ExitCode.FAILED : ExitCode.OK;
         }
     }
@@ -113,7 +116,7 @@ public final class SchedulesListCommand extends ClientCommand {
                             .with(schedules.find(topic, wanted.get()).stream().toList(), false)
                     : readPages(schedules, topic, start);
             if (output.isJson()) {
-                output.showLine(invocation.out(), "", json -> ScheduleViews.records(json, topic, page));
+                invocation.out().line(Json.of(ScheduleViews.json(topic, page)));
             } else {
                 invocation.out().text(ScheduleViews.records(page));
             }

@@ -5,16 +5,18 @@ import com.beust.jcommander.ParametersDelegate;
 import io.gokafka.api.request.CheckSchema;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.api.request.SchemaConflict;
 import io.gokafka.api.request.SchemaDefinition;
 import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Schemas;
+import io.gokafka.common.text.TerminalText;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +53,17 @@ public final class SchemasCheckCommand extends ClientCommand {
                     schema, () -> client.schemas().check(request));
             boolean isCompatible = result.conflicts().isEmpty();
             boolean isNew = isCompatible && isNew(client.schemas(), subject);
-            output.showLine(invocation.out(), text(subject, result, isNew), json -> {
-                json.object().field("subject", subject).name("compatible").value(isCompatible);
-                json.field("level", result.level().name()).name("newSubject").value(isNew);
-                SchemaViews.conflicts(json, result.conflicts());
-                json.endObject();
-            });
+            output.showLine(
+                    invocation.out(),
+                    text(subject, result, isNew),
+                    () -> new CheckJson(
+                            subject,
+                            isCompatible,
+                            result.level().name(),
+                            isNew,
+                            result.conflicts().stream()
+                                    .map(SchemasCheckCommand::json)
+                                    .toList()));
             return isCompatible ? ExitCode.OK : ExitCode.FAILED;
         }
     }
@@ -82,7 +89,23 @@ public final class SchemasCheckCommand extends ClientCommand {
         return "the schema is " + (result.conflicts().isEmpty() ? "" : "not ") + "compatible with " + subject
                 + " at level " + result.level()
                 + result.conflicts().stream()
-                        .map(conflict -> "\n- " + Texts.printable(conflict.explanation()))
+                        .map(conflict -> "\n- " + TerminalText.printable(conflict.explanation()))
                         .collect(Collectors.joining());
+    }
+
+    private record CheckJson(
+            String subject, boolean compatible, String level, boolean newSubject, List<ConflictJson> conflicts) {}
+
+    private record ConflictJson(
+            int version, String direction, String place, String rule, String message, String remedy) {}
+
+    private static ConflictJson json(SchemaConflict conflict) {
+        return new ConflictJson(
+                conflict.version(),
+                conflict.backward() ? "BACKWARD" : "FORWARD",
+                conflict.place(),
+                conflict.rule(),
+                conflict.message(),
+                conflict.remedy());
     }
 }

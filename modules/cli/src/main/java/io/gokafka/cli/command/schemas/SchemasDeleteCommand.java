@@ -7,6 +7,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 @Declaration(
@@ -41,13 +42,9 @@ public final class SchemasDeleteCommand extends ClientCommand {
         output.showLine(
                 invocation.out(),
                 permanent ? "permanently deleted " + what : "soft-deleted " + what + "; its records can still be read",
-                json -> {
-                    json.object().field("deleted", subject);
-                    if (version != null) {
-                        json.field("version", version.longValue());
-                    }
-                    json.name("permanent").value(permanent).endObject();
-                });
+                () -> new DeletedJson(subject, Optional.ofNullable(version), permanent));
         return ExitCode.OK;
     }
+
+    private record DeletedJson(String deleted, Optional<Integer> version, boolean permanent) {}
 }

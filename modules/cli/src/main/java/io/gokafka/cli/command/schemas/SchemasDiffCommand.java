@@ -17,9 +17,9 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.schema.LineDiff;
 import io.gokafka.cli.schema.SchemaName;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Schemas;
+import io.gokafka.common.text.TerminalText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,16 +138,7 @@ public final class SchemasDiffCommand extends ClientCommand {
                         ? old.name() + " and " + now.name() + " have identical text"
                         : "--- " + old.name() + "\n+++ " + now.name() + "\n" + String.join("\n", lines))
                 + "\n\n" + verdict("Backward", now, old, backward) + "\n" + verdict("Forward", old, now, forward);
-        output.showLine(
-                invocation.out(),
-                text,
-                json -> json.object()
-                        .field("from", old.name())
-                        .field("to", now.name())
-                        .strings("lines", lines)
-                        .strings("backwardConflicts", backward)
-                        .strings("forwardConflicts", forward)
-                        .endObject());
+        output.showLine(invocation.out(), text, () -> new DiffJson(old.name(), now.name(), lines, backward, forward));
     }
 
     private static List<String> reasons(Side old, Side now, ParsedSchema.Direction direction) {
@@ -161,7 +152,14 @@ public final class SchemasDiffCommand extends ClientCommand {
                 + " records written with "
                 + writer.name()
                 + reasons.stream()
-                        .map(reason -> "\n  " + Texts.printable(reason))
+                        .map(reason -> "\n  " + TerminalText.printable(reason))
                         .collect(Collectors.joining());
     }
+
+    private record DiffJson(
+            String from,
+            String to,
+            List<String> lines,
+            List<String> backwardConflicts,
+            List<String> forwardConflicts) {}
 }

@@ -13,10 +13,9 @@ import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.schema.ImportReport;
 import io.gokafka.cli.schema.RegistryImport;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.RegistryConfigFile;
+import io.gokafka.common.text.TerminalText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +83,7 @@ public final class SchemasImportCommand extends ClientCommand {
             });
             invocation.stop().onStop(() -> tellStopped(invocation), Duration.ZERO);
             ImportReport report = run(new RegistryImport(client.schemas(), source, dryRun), invocation);
-            output.showLine(invocation.out(), text(report), json -> json(json, report));
+            output.showLine(invocation.out(), text(report), () -> json(report));
             return report.problems().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
         }
     }
@@ -135,23 +134,30 @@ public final class SchemasImportCommand extends ClientCommand {
         }
         return items.stream()
                         .limit(MAX_SHOWN)
-                        .map(item -> "\n- " + Texts.printable(item))
+                        .map(item -> "\n- " + TerminalText.printable(item))
                         .collect(Collectors.joining("", "\n\n" + heading + ":", ""))
                 + (items.size() > MAX_SHOWN
                         ? "\n- and " + (items.size() - MAX_SHOWN) + " more; use --output json for the full list"
                         : "");
     }
 
-    private void json(JsonWriter json, ImportReport report) {
-        json.object()
-                .field("imported", report.imported())
-                .field("present", report.present())
-                .field("deleted", report.deleted())
-                .field("settings", report.settings())
-                .strings("notes", report.notes())
-                .strings("problems", report.problems())
-                .name("dryRun")
-                .value(dryRun)
-                .endObject();
+    private record ReportJson(
+            int imported,
+            int present,
+            int deleted,
+            int settings,
+            List<String> notes,
+            List<String> problems,
+            boolean dryRun) {}
+
+    private ReportJson json(ImportReport report) {
+        return new ReportJson(
+                report.imported(),
+                report.present(),
+                report.deleted(),
+                report.settings(),
+                report.notes(),
+                report.problems(),
+                dryRun);
     }
 }

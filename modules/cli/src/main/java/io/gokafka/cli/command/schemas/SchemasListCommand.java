@@ -9,7 +9,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.time.Instant;
@@ -39,10 +39,13 @@ public final class SchemasListCommand extends ClientCommand {
                 var _ = new OutageWarnings(invocation, client)) {
             if (subject == null) {
                 List<ListSubjects.Subject> subjects = client.schemas().subjects(prefix, deleted);
-                output.show(invocation.out(), () -> subjects(subjects), json -> json(json, subjects));
+                output.show(
+                        invocation.out(),
+                        () -> subjects(subjects),
+                        () -> subjects.stream().map(SchemasListCommand::json).toList());
             } else {
                 List<SchemaVersion> versions = client.schemas().versions(subject, deleted);
-                output.show(invocation.out(), () -> versions(versions), json -> SchemaViews.array(json, versions));
+                output.show(invocation.out(), () -> versions(versions), () -> SchemaViews.json(versions));
             }
         }
         return ExitCode.OK;
@@ -72,13 +75,14 @@ public final class SchemasListCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, List<ListSubjects.Subject> subjects) {
-        json.array();
-        subjects.forEach(subject -> SchemaViews.fields(json.object(), subject.latest())
-                .field("versions", subject.versionCount())
-                .field("compatibility", subject.compatibility().name())
-                .field("mode", subject.mode().name())
-                .endObject());
-        json.endArray();
+    private record SubjectJson(int versions, String compatibility, String mode) {}
+
+    private static Object json(ListSubjects.Subject subject) {
+        return Json.merge(
+                SchemaViews.json(subject.latest()),
+                new SubjectJson(
+                        subject.versionCount(),
+                        subject.compatibility().name(),
+                        subject.mode().name()));
     }
 }

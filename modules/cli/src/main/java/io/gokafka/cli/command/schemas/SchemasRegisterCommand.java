@@ -9,8 +9,10 @@ import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
+import io.gokafka.cli.text.Json;
 import io.gokafka.client.GokafkaClient;
 import java.io.IOException;
+import java.util.Map;
 
 @Declaration(
         arguments = "SUBJECT FILE",
@@ -44,10 +46,7 @@ public final class SchemasRegisterCommand extends ClientCommand {
                     invocation.out(),
                     (result.created() ? "registered " : "the schema is already registered as ")
                             + SchemaViews.name(version) + " with ID " + version.id() + " (" + version.type() + ")",
-                    json -> SchemaViews.fields(json.object(), version)
-                            .name("created")
-                            .value(result.created())
-                            .endObject());
+                    () -> Json.merge(SchemaViews.json(version), Map.of("created", result.created())));
         }
         return ExitCode.OK;
     }

@@ -12,7 +12,6 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Schemas;
@@ -74,7 +73,7 @@ public final class SchemasSettingsCommand extends ClientCommand {
                 var _ = new OutageWarnings(invocation, client)) {
             change(client.schemas(), subject);
             DescribeSchemaSettings.Result settings = client.schemas().settings(subject);
-            output.show(invocation.out(), () -> table(settings, named == null), json -> json(json, settings));
+            output.show(invocation.out(), () -> table(settings, named == null), () -> json(settings));
         }
         return ExitCode.OK;
     }
@@ -110,12 +109,9 @@ public final class SchemasSettingsCommand extends ClientCommand {
                 .row("normalize", settings.normalize(), own.normalize().isPresent() ? here : above);
     }
 
-    private static void json(JsonWriter json, DescribeSchemaSettings.Result settings) {
-        json.object()
-                .field("compatibility", settings.compatibility().name())
-                .field("mode", settings.mode().name())
-                .name("normalize")
-                .value(settings.normalize())
-                .endObject();
+    private record SettingsJson(String compatibility, String mode, boolean normalize) {}
+
+    private static SettingsJson json(DescribeSchemaSettings.Result settings) {
+        return new SettingsJson(settings.compatibility().name(), settings.mode().name(), settings.normalize());
     }
 }

@@ -13,10 +13,10 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.schema.SchemaName;
-import io.gokafka.cli.text.JsonWriter;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.cli.text.Json;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.Schemas;
+import io.gokafka.common.text.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -63,7 +63,7 @@ public final class SchemasShowCommand extends ClientCommand {
 
     private void show(Found found, Invocation invocation) {
         if (output.isJson()) {
-            output.showLine(invocation.out(), "", json -> json(json, found));
+            invocation.out().line(Json.of(SchemaJson.of(found.schema(), found.referencedBy())));
             return;
         }
         String text = found.schema()
@@ -78,7 +78,7 @@ public final class SchemasShowCommand extends ClientCommand {
                 .line(
                         textOnly && !Terminal.outputIsScreen()
                                 ? text
-                                : Texts.printableLines((textOnly ? "" : heading(found)) + text));
+                                : TerminalText.printableLines((textOnly ? "" : heading(found)) + text));
     }
 
     private static String heading(Found found) {
@@ -102,20 +102,6 @@ public final class SchemasShowCommand extends ClientCommand {
         if (!found.referencedBy().isEmpty()) {
             lines.add("Referenced by:  " + SchemaViews.names(found.referencedBy()));
         }
-        return lines.stream().map(Texts::printable).collect(Collectors.joining("\n", "", "\n\n"));
-    }
-
-    private static void json(JsonWriter json, Found found) {
-        DescribeSchema.Result schema = found.schema();
-        json.object()
-                .field("id", schema.id())
-                .field("type", schema.schema().type())
-                .field("schema", schema.schema().text());
-        schema.guid().ifPresent(guid -> json.field("guid", guid.toString()));
-        SchemaViews.references(json, schema.schema());
-        SchemaViews.metadata(json, schema.schema().metadata());
-        SchemaViews.array(json.name("versions"), schema.versions());
-        SchemaViews.array(json.name("referencedBy"), found.referencedBy());
-        json.endObject();
+        return lines.stream().map(TerminalText::printable).collect(Collectors.joining("\n", "", "\n\n"));
     }
 }

@@ -4,7 +4,6 @@ import io.gokafka.api.security.Acl;
 import io.gokafka.api.security.AclFilter;
 import io.gokafka.api.security.Principals;
 import io.gokafka.cli.command.shared.Invocation;
-import io.gokafka.cli.text.JsonWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,19 +39,25 @@ final class AclViews {
         return acls.stream().map(acl -> done + ": " + acl).collect(Collectors.joining("\n"));
     }
 
-    static void json(JsonWriter json, List<Acl> acls) {
-        json.array();
-        acls.forEach(acl -> json.object()
-                .field("principal", acl.principal())
-                .field("host", acl.host())
-                .name("allows")
-                .value(acl.allows())
-                .field("operation", acl.operation().text())
-                .field("resource", acl.type().text())
-                .field("name", acl.name())
-                .name("prefixed")
-                .value(acl.prefixed())
-                .endObject());
-        json.endArray();
+    record AclJson(
+            String principal,
+            String host,
+            boolean allows,
+            String operation,
+            String resource,
+            String name,
+            boolean prefixed) {}
+
+    static List<AclJson> json(List<Acl> acls) {
+        return acls.stream()
+                .map(acl -> new AclJson(
+                        acl.principal(),
+                        acl.host(),
+                        acl.allows(),
+                        acl.operation().text(),
+                        acl.type().text(),
+                        acl.name(),
+                        acl.prefixed()))
+                .toList();
     }
 }

@@ -27,7 +27,7 @@ abstract class AclsAddCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation)) {
             client.access().addRules(rules);
         }
-        output.showLine(invocation.out(), AclViews.lines("added", rules), json -> AclViews.json(json, rules));
+        output.showLine(invocation.out(), AclViews.lines("added", rules), () -> AclViews.json(rules));
         return ExitCode.OK;
     }
 }

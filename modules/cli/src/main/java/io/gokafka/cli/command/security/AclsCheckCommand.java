@@ -12,7 +12,6 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.client.GokafkaClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +55,12 @@ public final class AclsCheckCommand extends ClientCommand {
         verdicts.forEach((right, verdict) ->
                 lines.add((verdict.allowed() ? "yes: " + who + " has " : "no: " + who + " does not have ") + right
                         + "; " + verdict.reason()));
-        output.showLine(invocation.out(), lines.toString(), json -> json(json, verdicts));
+        output.showLine(
+                invocation.out(),
+                lines.toString(),
+                () -> verdicts.entrySet().stream()
+                        .map(each -> json(each.getKey(), each.getValue()))
+                        .toList());
         return verdicts.values().stream().allMatch(CheckAccess.Result::allowed) ? ExitCode.OK : ExitCode.FAILED;
     }
 
@@ -66,16 +70,10 @@ public final class AclsCheckCommand extends ClientCommand {
                 : Stream.of(right);
     }
 
-    private static void json(JsonWriter json, Map<Right, CheckAccess.Result> verdicts) {
-        json.array();
-        verdicts.forEach((right, verdict) -> json.object()
-                .field("operation", right.operation().text())
-                .field("resource", right.type().text())
-                .field("name", right.name())
-                .name("allowed")
-                .value(verdict.allowed())
-                .field("reason", verdict.reason())
-                .endObject());
-        json.endArray();
+    private record VerdictJson(String operation, String resource, String name, boolean allowed, String reason) {}
+
+    private static VerdictJson json(Right right, CheckAccess.Result verdict) {
+        return new VerdictJson(
+                right.operation().text(), right.type().text(), right.name(), verdict.allowed(), verdict.reason());
     }
 }

@@ -46,7 +46,7 @@ public final class AclsListCommand extends ClientCommand {
                             .thenComparing(Acl::type)
                             .thenComparing(Acl::name))
                     .toList();
-            output.show(invocation.out(), () -> table(rules), json -> AclViews.json(json, rules));
+            output.show(invocation.out(), () -> table(rules), () -> AclViews.json(rules));
         }
         return ExitCode.OK;
     }

@@ -45,7 +45,7 @@ public final class AclsRemoveCommand extends ClientCommand {
                 throw CliException.failed("no matching ACL; run 'gokafka acls list " + Principals.shortForm(principal)
                         + "' to see the existing ones");
             }
-            output.showLine(invocation.out(), AclViews.lines("removed", removed), json -> AclViews.json(json, removed));
+            output.showLine(invocation.out(), AclViews.lines("removed", removed), () -> AclViews.json(removed));
         }
         return ExitCode.OK;
     }

@@ -5,10 +5,11 @@ import io.gokafka.api.request.PrefixLimit;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
@@ -17,7 +18,10 @@ final class LimitViews {
     private LimitViews() {}
 
     static void show(List<DescribePrefixLimits.Prefix> prefixes, OutputOptions output, Invocation invocation) {
-        output.show(invocation.out(), () -> table(prefixes), json -> json(json, prefixes));
+        output.show(
+                invocation.out(),
+                () -> table(prefixes),
+                () -> prefixes.stream().map(LimitViews::json).toList());
         warn(prefixes, invocation);
     }
 
@@ -62,23 +66,27 @@ final class LimitViews {
         return String.join("; ", notes);
     }
 
-    static void json(JsonWriter json, List<DescribePrefixLimits.Prefix> prefixes) {
-        json.array();
-        for (DescribePrefixLimits.Prefix each : prefixes) {
-            json.object()
-                    .field("prefix", each.prefix() + "*")
-                    .field("topics", each.topics())
-                    .field("partitions", each.partitions())
-                    .field("bytes", each.bytes())
-                    .field("unmeasuredPartitions", each.unmeasuredPartitions())
-                    .name("full")
-                    .value(each.isFull())
-                    .strings("violations", each.violations())
-                    .name("limits")
-                    .object();
-            new TreeMap<>(each.limits()).forEach((kind, value) -> json.field(kind.key(), value));
-            json.endObject().endObject();
-        }
-        json.endArray();
+    record PrefixJson(
+            String prefix,
+            int topics,
+            int partitions,
+            long bytes,
+            int unmeasuredPartitions,
+            boolean full,
+            List<String> violations,
+            Map<String, Long> limits) {}
+
+    static PrefixJson json(DescribePrefixLimits.Prefix prefix) {
+        Map<String, Long> limits = new LinkedHashMap<>();
+        new TreeMap<>(prefix.limits()).forEach((kind, value) -> limits.put(kind.key(), value));
+        return new PrefixJson(
+                prefix.prefix() + "*",
+                prefix.topics(),
+                prefix.partitions(),
+                prefix.bytes(),
+                prefix.unmeasuredPartitions(),
+                prefix.isFull(),
+                prefix.violations(),
+                limits);
     }
 }

@@ -31,7 +31,7 @@ public final class LimitsRemoveCommand extends ClientCommand {
             output.showLine(
                     invocation.out(),
                     "removed all limits from '" + prefix + "*'",
-                    json -> json.object().field("removed", prefix + "*").endObject());
+                    () -> Map.of("removed", prefix + "*"));
         }
         return ExitCode.OK;
     }

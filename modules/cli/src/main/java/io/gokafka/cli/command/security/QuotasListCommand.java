@@ -11,15 +11,17 @@ import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.io.Output;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 @Declaration(
         summary = "list quotas",
@@ -39,7 +41,12 @@ public final class QuotasListCommand extends ClientCommand {
     static void show(Map<QuotaEntity, Map<QuotaType, Double>> quotas, OutputOptions output, Output out) {
         Map<QuotaEntity, Map<QuotaType, Double>> sorted = new TreeMap<>(Comparator.comparing(QuotaEntity::toString));
         sorted.putAll(quotas);
-        output.show(out, () -> table(sorted), json -> json(json, sorted));
+        output.show(
+                out,
+                () -> table(sorted),
+                () -> sorted.entrySet().stream()
+                        .map(each -> json(each.getKey(), each.getValue()))
+                        .toList());
     }
 
     /** The columns for the rarer quotas are shown when such a quota exists. */
@@ -73,17 +80,18 @@ public final class QuotasListCommand extends ClientCommand {
         return limit == null ? "" : text.apply(Math.round(limit * type.unit()));
     }
 
-    private static void json(JsonWriter json, Map<QuotaEntity, Map<QuotaType, Double>> quotas) {
-        json.array();
-        quotas.forEach((entity, limits) -> {
-            json.object()
-                    .field("user", name(entity.user()).orElse(null))
-                    .field("clientId", name(entity.clientId()).orElse(null));
-            name(entity.ip()).ifPresent(ip -> json.field("ip", ip));
-            new TreeMap<>(limits).forEach((type, limit) -> json.name(type.key()).value(limit.doubleValue()));
-            json.endObject();
-        });
-        json.endArray();
+    private record EntityJson(
+            @Nullable String user, @Nullable String clientId, Optional<String> ip) {}
+
+    private static Object json(QuotaEntity entity, Map<QuotaType, Double> quotas) {
+        Map<String, Double> limits = new LinkedHashMap<>();
+        new TreeMap<>(quotas).forEach((type, limit) -> limits.put(type.key(), limit));
+        return Json.merge(
+                new EntityJson(
+                        name(entity.user()).orElse(null),
+                        name(entity.clientId()).orElse(null),
+                        name(entity.ip())),
+                limits);
     }
 
     private static Optional<String> name(Optional<String> part) {

@@ -1,6 +1,7 @@
 package io.gokafka.cli.command.security;
 
 import com.beust.jcommander.Parameter;
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.DescribeUserUsage;
 import io.gokafka.api.request.DescribeUserUsage.User;
@@ -10,7 +11,6 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.Comparator;
@@ -48,7 +48,7 @@ public final class UsageCommand extends ClientCommand {
             DescribeUserUsage.Result usage = client.access().usage();
             List<User> users = usage.users().stream().sorted(comparator()).toList();
             List<DescribePrefixLimits.Prefix> prefixes = client.access().prefixLimits();
-            output.show(invocation.out(), () -> table(users), json -> json(json, usage, users, prefixes));
+            output.show(invocation.out(), () -> table(users), () -> json(usage, users, prefixes));
             if (!output.isJson() && !prefixes.isEmpty()) {
                 invocation.out().text("\n" + LimitViews.table(prefixes).render());
             }
@@ -97,29 +97,41 @@ public final class UsageCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(
-            JsonWriter json,
-            DescribeUserUsage.Result usage,
-            List<User> users,
-            List<DescribePrefixLimits.Prefix> prefixes) {
-        json.object().name("users").array();
-        users.forEach(user -> json.object()
-                .field("name", user.name())
-                .field("connections", user.connections())
-                .field("bytesIn", user.bytesIn())
-                .field("bytesOut", user.bytesOut())
-                .field("throttledMs", user.throttled().toMillis())
-                .field("bytesInRate", user.bytesInRate())
-                .field("bytesOutRate", user.bytesOutRate())
-                .field("throttledPercent", user.throttledPercent())
-                .endObject());
-        json.endArray().name("onlyOwn").value(usage.onlyOwn()).name("missing").array();
-        usage.missing()
-                .forEach(each -> json.object()
-                        .field("broker", each.broker().value())
-                        .field("reason", each.reason())
-                        .endObject());
-        LimitViews.json(json.endArray().name("prefixes"), prefixes);
-        json.endObject();
+    private record UsageJson(
+            List<UserJson> users, boolean onlyOwn, List<MissingJson> missing, List<LimitViews.PrefixJson> prefixes) {}
+
+    private record UserJson(
+            String name,
+            int connections,
+            long bytesIn,
+            long bytesOut,
+            long throttledMs,
+            long bytesInRate,
+            long bytesOutRate,
+            int throttledPercent) {}
+
+    private record MissingJson(BrokerId broker, String reason) {}
+
+    private static UsageJson json(
+            DescribeUserUsage.Result usage, List<User> users, List<DescribePrefixLimits.Prefix> prefixes) {
+        return new UsageJson(
+                users.stream().map(UsageCommand::json).toList(),
+                usage.onlyOwn(),
+                usage.missing().stream()
+                        .map(each -> new MissingJson(each.broker(), each.reason()))
+                        .toList(),
+                prefixes.stream().map(LimitViews::json).toList());
+    }
+
+    private static UserJson json(User user) {
+        return new UserJson(
+                user.name(),
+                user.connections(),
+                user.bytesIn(),
+                user.bytesOut(),
+                user.throttled().toMillis(),
+                user.bytesInRate(),
+                user.bytesOutRate(),
+                user.throttledPercent());
     }
 }

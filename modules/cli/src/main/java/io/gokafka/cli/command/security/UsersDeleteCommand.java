@@ -30,11 +30,10 @@ public final class UsersDeleteCommand extends ClientCommand {
                                     ? ""
                                     : "; their ACLs remain until you run 'gokafka acls remove " + user
                                             + " --everything'"),
-                    json -> json.object()
-                            .field("user", user)
-                            .field("rules", rules)
-                            .endObject());
+                    () -> new DeletedJson(user, rules));
         }
         return ExitCode.OK;
     }
+
+    private record DeletedJson(String user, long rules) {}
 }

@@ -7,7 +7,6 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
@@ -20,7 +19,7 @@ public final class UsersListCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
             List<DescribeUsers.User> users = client.access().users();
-            output.show(invocation.out(), () -> table(users), json -> json(json, users));
+            output.show(invocation.out(), () -> table(users), () -> json(users));
         }
         return ExitCode.OK;
     }
@@ -32,15 +31,12 @@ public final class UsersListCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, List<DescribeUsers.User> users) {
-        json.array();
-        users.forEach(user -> json.object()
-                .field("user", user.name())
-                .name("superUser")
-                .value(user.isSuper())
-                .strings("mechanisms", mechanisms(user))
-                .endObject());
-        json.endArray();
+    private record UserJson(String user, boolean superUser, List<String> mechanisms) {}
+
+    private static List<UserJson> json(List<DescribeUsers.User> users) {
+        return users.stream()
+                .map(user -> new UserJson(user.name(), user.isSuper(), mechanisms(user)))
+                .toList();
     }
 
     private static List<String> mechanisms(DescribeUsers.User user) {

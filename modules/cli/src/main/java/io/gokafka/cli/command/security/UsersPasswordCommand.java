@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 
 @Declaration(
         arguments = "USER",
@@ -69,7 +70,7 @@ public sealed class UsersPasswordCommand extends ClientCommand permits UsersCrea
                         ? "created user " + user + "; grant permissions with 'gokafka acls allow'"
                         : "changed the password for " + user
                                 + "; sessions that used a different password will be closed",
-                json -> json.object().field("user", user).endObject());
+                () -> Map.of("user", user));
         return ExitCode.OK;
     }
 

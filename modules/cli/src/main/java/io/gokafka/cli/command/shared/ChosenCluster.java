@@ -6,8 +6,8 @@ import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.context.Contexts;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.Terminal;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.ClientConfig;
+import io.gokafka.common.text.TerminalText;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -41,7 +41,7 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
                 .or(() -> file.map(ClientConfig::bootstrapServersOf).filter(found -> !found.isEmpty()));
         if (selected.isPresent() && named.isEmpty()) {
             if (terminal.isAttended()) {
-                terminal.err().println("gokafka: context " + Texts.printable(selected.get()));
+                terminal.err().println("gokafka: context " + TerminalText.printable(selected.get()));
             }
             ChosenCluster saved = ofContext(terminal, selected.get());
             return new ChosenCluster(saved.addresses(), file.or(saved::properties), selected);
@@ -87,7 +87,7 @@ public record ChosenCluster(List<HostPort> addresses, Optional<Path> properties,
 
     private void warn(Terminal terminal, String winner, String loser) {
         terminal.err()
-                .println(Texts.printable(
+                .println(TerminalText.printable(
                         "warning: " + winner + " overrides " + loser + "; connecting to " + text(addresses)));
     }
 

@@ -13,9 +13,9 @@ import io.gokafka.api.request.Response;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.broker.admin.DeletionRisk;
 import io.gokafka.broker.admin.RecordLoss;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.common.text.TerminalText;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ public final class ClientAccess implements ClusterAccess {
                         denial -> invocation
                                 .err()
                                 .println("warning: cannot check the change: "
-                                        + Texts.printable(String.valueOf(denial.getMessage()))))
+                                        + TerminalText.printable(String.valueOf(denial.getMessage()))))
                 : new ClientAccess(client);
     }
 

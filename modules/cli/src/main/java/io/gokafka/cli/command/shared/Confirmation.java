@@ -6,8 +6,8 @@ import io.gokafka.broker.admin.DeletionRisk;
 import io.gokafka.broker.admin.RecordLoss;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.io.Terminal;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -60,7 +60,7 @@ public final class Confirmation {
         }
         RecordLoss loss = new ClientAccess(client).lossOf(risks);
         if (loss.isPossible()) {
-            changes.forEach(line -> invocation.err().println(Texts.printable(line)));
+            changes.forEach(line -> invocation.err().println(TerminalText.printable(line)));
             ask(invocation, client, risks.stream().map(DeletionRisk::topic).toList(), loss::text);
         }
     }
@@ -74,8 +74,8 @@ public final class Confirmation {
         invocation.out().flush();
         invocation
                 .err()
-                .print(Texts.printable("In " + connection.label(invocation, client) + ", this will permanently delete "
-                                + deleted.get())
+                .print(TerminalText.printable("In " + connection.label(invocation, client)
+                                + ", this will permanently delete " + deleted.get())
                         + ".\nContinue? [y/N] ");
         invocation.err().flush();
         try {

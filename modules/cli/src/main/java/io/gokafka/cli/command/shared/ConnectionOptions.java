@@ -10,9 +10,9 @@ import io.gokafka.cli.context.Contexts;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.secure.SecureFolder;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,7 +163,7 @@ public final class ConnectionOptions implements CommonFlags {
                 config.security().isPresent(),
                 timeout(),
                 time,
-                note -> invocation.err().println("gokafka: " + Texts.printable(note)));
+                note -> invocation.err().println("gokafka: " + TerminalText.printable(note)));
         try {
             return invocation.connector().awaitBroker(search);
         } catch (InterruptedException e) {

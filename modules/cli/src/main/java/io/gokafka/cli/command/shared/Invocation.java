@@ -4,7 +4,7 @@ import io.gokafka.cli.args.Plain;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.io.StopSignal;
 import io.gokafka.cli.io.Terminal;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -30,7 +30,7 @@ public record Invocation(
     public void warnIncomplete(String text) {
         isIncomplete.set(true);
         out().flush();
-        err().println("warning: " + Texts.printable(text));
+        err().println("warning: " + TerminalText.printable(text));
     }
 
     /** Standard output. */

@@ -8,9 +8,9 @@ import io.gokafka.api.request.ListGroups;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.admin.ClusterAccess;
 import io.gokafka.cli.manifest.QueueKeys;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -35,7 +35,7 @@ public record OrderWarnings(GokafkaClient client) {
                                 .anyMatch(each -> each.topic().equals(topic)));
         return isAffected
                 ? List.of(
-                        "queue " + Texts.printable(group)
+                        "queue " + TerminalText.printable(group)
                                 + " is ordered by key, and adding partitions remaps the keys of topic " + topic
                                 + ", so a key's new jobs can overtake its earlier ones. Pause the producers until the earlier jobs have finished")
                 : List.of();
@@ -44,7 +44,7 @@ public record OrderWarnings(GokafkaClient client) {
     /** A warning if the queue whose dead letters are sent back is ordered. */
     public List<String> ofRedrive(String group) {
         return lookUp(() -> QueueKeys.isOrdered(settingsOf(group))
-                ? List.of("queue " + Texts.printable(group)
+                ? List.of("queue " + TerminalText.printable(group)
                         + " is ordered by key, but a resent job runs after later jobs with the same key")
                 : List.of());
     }

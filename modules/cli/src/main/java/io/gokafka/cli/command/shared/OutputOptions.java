@@ -3,11 +3,10 @@ package io.gokafka.cli.command.shared;
 import com.beust.jcommander.Parameter;
 import io.gokafka.cli.args.CommonFlags;
 import io.gokafka.cli.io.Output;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** For whom output is written. */
@@ -29,26 +28,18 @@ public final class OutputOptions implements CommonFlags {
         return form == Form.JSON;
     }
 
-    /** Shows something, in one form or the other; only that form is made. */
-    public void show(Output out, Supplier<Table> table, Consumer<JsonWriter> json) {
+    /** Prints a table, or a {@link Json} view. Only the one that is printed is built. */
+    public void show(Output out, Supplier<Table> table, Supplier<?> view) {
         if (isJson()) {
-            JsonWriter document = new JsonWriter();
-            json.accept(document);
-            out.line(document.toString());
+            out.line(Json.of(view.get()));
         } else {
             out.text(table.get().render());
         }
     }
 
-    /** Shows one line of text, or a JSON document. */
-    public void showLine(Output out, String text, Consumer<JsonWriter> json) {
-        if (isJson()) {
-            JsonWriter document = new JsonWriter();
-            json.accept(document);
-            out.line(document.toString());
-        } else {
-            out.line(Texts.printableLines(text));
-        }
+    /** Prints text, or a {@link Json} view. */
+    public void showLine(Output out, String text, Supplier<?> view) {
+        out.line(isJson() ? Json.of(view.get()) : TerminalText.printableLines(text));
     }
 
     /** Shows one item. */

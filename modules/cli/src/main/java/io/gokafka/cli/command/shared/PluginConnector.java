@@ -11,9 +11,9 @@ import io.gokafka.cli.contact.Contact;
 import io.gokafka.cli.contact.FirstContact;
 import io.gokafka.cli.contact.Search;
 import io.gokafka.cli.io.Terminal;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.ClientConfig;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.util.Map;
 import java.util.Optional;
 
@@ -53,7 +53,9 @@ public final class PluginConnector implements Connector {
             return plugins(ConfigLoader.load(Optional.empty(), terminal.environment(), Map.of())
                     .settings());
         } catch (ConfigException e) {
-            terminal.err().println("warning: ignoring plugin-dirs: " + Texts.printable(String.valueOf(e.getMessage())));
+            terminal.err()
+                    .println(
+                            "warning: ignoring plugin-dirs: " + TerminalText.printable(String.valueOf(e.getMessage())));
             return plugins(Settings.defaults());
         }
     }

@@ -2,7 +2,6 @@ package io.gokafka.cli.command.shared;
 
 import io.gokafka.broker.admin.RecordLoss;
 import io.gokafka.broker.admin.SettingsPreview;
-import io.gokafka.cli.text.JsonWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,18 +27,18 @@ public final class PreviewViews {
         return "nothing was changed" + (loss.isPossible() ? "; the change would delete " + loss.text() : "");
     }
 
-    /** Adds fields to an open object. */
-    public static JsonWriter fields(JsonWriter json, SettingsPreview preview, Optional<RecordLoss> loss) {
-        json.name("settings").array();
-        preview.differences()
-                .forEach(each -> json.object()
-                        .field("name", each.name())
-                        .field("from", each.before())
-                        .field("to", each.after())
-                        .endObject());
-        json.endArray();
-        loss.ifPresent(
-                lost -> json.field("deletedRecords", lost.records()).field("uncountedPartitions", lost.uncounted()));
-        return json;
+    private record PreviewJson(
+            List<SettingJson> settings, Optional<Long> deletedRecords, Optional<Integer> uncountedPartitions) {}
+
+    private record SettingJson(String name, String from, String to) {}
+
+    /** The keys to merge into a command's own view. */
+    public static Object json(SettingsPreview preview, Optional<RecordLoss> loss) {
+        return new PreviewJson(
+                preview.differences().stream()
+                        .map(each -> new SettingJson(each.name(), each.before(), each.after()))
+                        .toList(),
+                loss.map(RecordLoss::records),
+                loss.map(RecordLoss::uncounted));
     }
 }

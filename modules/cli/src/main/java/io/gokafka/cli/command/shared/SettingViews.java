@@ -1,12 +1,12 @@
 package io.gokafka.cli.command.shared;
 
 import io.gokafka.api.request.DescribeConfig;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Settings as text and JSON. */
 public final class SettingViews {
@@ -21,19 +21,9 @@ public final class SettingViews {
     public static String changed(List<DescribeConfig.Entry> settings) {
         String changed = settings.stream()
                 .filter(s -> s.source() != DescribeConfig.Source.DEFAULT)
-                .map(s -> s.name() + "=" + Texts.printable(s.value().orElse("")) + " (" + source(s) + ")")
+                .map(s -> s.name() + "=" + TerminalText.printable(s.value().orElse("")) + " (" + source(s) + ")")
                 .collect(Collectors.joining(", "));
         return changed.isEmpty() ? "defaults" : changed;
-    }
-
-    public static void json(JsonWriter json, DescribeConfig.Entry setting) {
-        json.object()
-                .field("name", setting.name())
-                .field("value", setting.value().orElse(null))
-                .field("source", source(setting))
-                .field("type", setting.type().name().toLowerCase(Locale.ROOT))
-                .field("documentation", setting.documentation())
-                .endObject();
     }
 
     public static Table table(List<DescribeConfig.Entry> settings) {
@@ -42,9 +32,17 @@ public final class SettingViews {
         return table;
     }
 
-    public static void json(JsonWriter json, List<DescribeConfig.Entry> settings) {
-        json.array();
-        settings.forEach(s -> json(json, s));
-        json.endArray();
+    /** A setting in JSON. */
+    public record SettingJson(String name, @Nullable String value, String source, String type, String documentation) {}
+
+    public static List<SettingJson> json(List<DescribeConfig.Entry> settings) {
+        return settings.stream()
+                .map(setting -> new SettingJson(
+                        setting.name(),
+                        setting.value().orElse(null),
+                        source(setting),
+                        setting.type().name().toLowerCase(Locale.ROOT),
+                        setting.documentation()))
+                .toList();
     }
 }

@@ -10,12 +10,13 @@ import io.gokafka.api.record.RecordBatch;
 import io.gokafka.broker.offline.LogName;
 import io.gokafka.cli.io.Output;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.RecordJson;
 import io.gokafka.cli.text.RecordTemplate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Writes the batches of a log out, a line each, and their records if they are wanted. For one thread. */
@@ -26,7 +27,7 @@ final class BatchSink {
     private final boolean json;
     private final boolean records;
     private final RecordTemplate template;
-    private final JsonWriter document = new JsonWriter();
+
     private final RecordJson recordJson = new RecordJson();
 
     BatchSink(Output out, LogName name, boolean json, boolean records, RecordTemplate template) {
@@ -41,9 +42,7 @@ final class BatchSink {
     /** What goes before the batches. */
     void log(LogReport.Content content) {
         if (json) {
-            document.clear();
-            LogViews.json(document, new LogReport(name, Optional.of(content), Optional.empty()));
-            out.line(document.toString());
+            out.line(Json.of(LogJson.of(new LogReport(name, Optional.of(content), Optional.empty()))));
         } else {
             out.text(LogViews.summary(name, content));
         }
@@ -52,7 +51,7 @@ final class BatchSink {
     /** @param index -1 when unknown */
     void batch(long index, RecordBatch batch) {
         if (json) {
-            json(index, batch);
+            out.line(Json.of(json(index, batch)));
         } else {
             out.line(text(index, batch));
         }
@@ -84,8 +83,7 @@ final class BatchSink {
 
     void problem(String what) {
         if (json) {
-            document.clear();
-            out.line(document.object().field("problem", what).endObject().toString());
+            out.line(Json.of(Map.of("problem", what)));
         } else {
             out.line("  " + what);
         }
@@ -112,32 +110,48 @@ final class BatchSink {
         return line.append(batch.crcMatches() ? "" : " MISMATCH").toString();
     }
 
-    private void json(long index, RecordBatch batch) {
-        document.clear();
-        document.object()
-                .field("index", index)
-                .field("baseOffset", batch.baseOffset())
-                .field("nextOffset", batch.nextOffset())
-                .field("entries", batch.entries())
-                .field("term", batch.leaderEpoch())
-                .field("type", type(batch))
-                .field("records", batch.recordCount())
-                .field("bytes", batch.sizeInBytes())
-                .field("baseTimestamp", batch.baseTimestamp())
-                .field("maxTimestamp", batch.maxTimestamp())
-                .field("timestampType", batch.isLogAppendTime() ? "append" : "create")
-                .field("producerId", batch.producerId())
-                .field("producerEpoch", batch.producerEpoch())
-                .field("baseSequence", batch.baseSequence())
-                .field("lastSequence", batch.lastSequence())
-                .name("transactional")
-                .value(batch.isTransactional())
-                .field("compression", codec(batch))
-                .field("crc", crc(batch))
-                .name("crcMatches")
-                .value(batch.crcMatches())
-                .endObject();
-        out.line(document.toString());
+    private record BatchJson(
+            long index,
+            long baseOffset,
+            long nextOffset,
+            long entries,
+            long term,
+            String type,
+            long records,
+            long bytes,
+            long baseTimestamp,
+            long maxTimestamp,
+            String timestampType,
+            long producerId,
+            int producerEpoch,
+            int baseSequence,
+            int lastSequence,
+            boolean transactional,
+            String compression,
+            String crc,
+            boolean crcMatches) {}
+
+    private static BatchJson json(long index, RecordBatch batch) {
+        return new BatchJson(
+                index,
+                batch.baseOffset(),
+                batch.nextOffset(),
+                batch.entries(),
+                batch.leaderEpoch(),
+                type(batch),
+                batch.recordCount(),
+                batch.sizeInBytes(),
+                batch.baseTimestamp(),
+                batch.maxTimestamp(),
+                batch.isLogAppendTime() ? "append" : "create",
+                batch.producerId(),
+                batch.producerEpoch(),
+                batch.baseSequence(),
+                batch.lastSequence(),
+                batch.isTransactional(),
+                codec(batch),
+                crc(batch),
+                batch.crcMatches());
     }
 
     private static String crc(RecordBatch batch) {

@@ -1,19 +1,22 @@
 package io.gokafka.cli.command.storage;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.Finding;
 import io.gokafka.broker.offline.LogName;
 import io.gokafka.broker.offline.StoppedBroker;
 import io.gokafka.broker.offline.Verification;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
+import io.gokafka.cli.text.Json;
 import io.gokafka.cli.text.Progress;
 import io.gokafka.cli.text.Table;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Gathers what a verification finds, up to a number, and says how far it is. For one thread. */
 final class Findings implements Verification.Listener {
@@ -105,36 +108,44 @@ final class Findings implements Verification.Listener {
                 + (unlisted == 0 ? "" : "; " + Amounts.count(unlisted) + " more not listed");
     }
 
-    void json(JsonWriter json, StoppedBroker broker) {
-        json.object()
-                .field("broker", broker.id().value())
-                .field("storage", broker.storage())
-                .field("logs", logs)
-                .field("bytes", bytes)
-                .field("damaged", damaged)
-                .field("ofCrashes", ofCrashes)
-                .name("findings")
-                .array();
-        for (Found found : listed) {
-            Finding finding = found.finding();
-            json.object()
-                    .field("found", kind(finding))
-                    .field("log", found.log().map(LogId::value).orElse(null))
-                    .field("file", finding.file().map(Object::toString).orElse(null));
-            number(json, "position", finding.position());
-            number(json, "index", finding.index());
-            number(json, "offset", finding.offset());
-            json.field("what", finding.what()).endObject();
-        }
-        json.endArray().endObject();
+    record ReportJson(
+            BrokerId broker,
+            String storage,
+            long logs,
+            long bytes,
+            long damaged,
+            long ofCrashes,
+            List<FindingJson> findings) {}
+
+    record FindingJson(
+            String found,
+            @Nullable String log,
+            @Nullable Path file,
+            @Nullable Long position,
+            @Nullable Long index,
+            @Nullable Long offset,
+            String what) {}
+
+    ReportJson json(StoppedBroker broker) {
+        return new ReportJson(
+                broker.id(),
+                broker.storage(),
+                logs,
+                bytes,
+                damaged,
+                ofCrashes,
+                listed.stream().map(Findings::json).toList());
     }
 
-    private static void number(JsonWriter json, String name, OptionalLong number) {
-        json.name(name);
-        if (number.isPresent()) {
-            json.value(number.getAsLong());
-        } else {
-            json.value(null);
-        }
+    private static FindingJson json(Found found) {
+        Finding finding = found.finding();
+        return new FindingJson(
+                kind(finding),
+                found.log().map(LogId::value).orElse(null),
+                finding.file().orElse(null),
+                Json.orNull(finding.position()),
+                Json.orNull(finding.index()),
+                Json.orNull(finding.offset()),
+                finding.what());
     }
 }

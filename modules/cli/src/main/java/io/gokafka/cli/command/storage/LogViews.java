@@ -1,14 +1,11 @@
 package io.gokafka.cli.command.storage;
 
 import io.gokafka.api.BrokerId;
-import io.gokafka.api.TopicPartition;
 import io.gokafka.api.storage.LogBounds;
 import io.gokafka.api.storage.LogSegment;
-import io.gokafka.api.storage.Snapshot;
 import io.gokafka.api.storage.StoredSegment;
 import io.gokafka.api.storage.Vote;
 import io.gokafka.broker.offline.LogName;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -115,72 +112,5 @@ final class LogViews {
                 + offsets(bounds.startOffset(), bounds.endOffset()) + ", last term " + bounds.lastTerm() + ", "
                 + content.bytes() + " bytes\nvote: "
                 + (content.vote().equals(Vote.NONE) ? "none" : vote(content.vote())) + "\nsnapshot: " + snapshot + "\n";
-    }
-
-    /** A log as an object. */
-    static void json(JsonWriter json, LogReport report) {
-        LogName name = report.name();
-        json.object()
-                .field("log", name.log().value())
-                .field("topic", name.partition().map(TopicPartition::topic).orElse(null));
-        json.name("partition");
-        name.partition().ifPresentOrElse(p -> json.value(p.partition()), () -> json.value(null));
-        json.field("topicId", name.topicId().orElse(null));
-        report.content().ifPresent(content -> content(json, content));
-        json.field("problem", report.problem().orElse(null)).endObject();
-    }
-
-    private static void content(JsonWriter json, LogReport.Content content) {
-        LogBounds bounds = content.bounds();
-        json.field("firstIndex", bounds.firstIndex())
-                .field("lastIndex", bounds.lastIndex())
-                .field("startOffset", bounds.startOffset())
-                .field("endOffset", bounds.endOffset())
-                .field("lastTerm", bounds.lastTerm())
-                .field("bytes", content.bytes())
-                .name("terms")
-                .array();
-        content.terms()
-                .forEach(t -> json.object()
-                        .field("term", t.term())
-                        .field("index", t.index())
-                        .field("offset", t.offset())
-                        .endObject());
-        json.endArray().name("segments").array();
-        content.segments().forEach(s -> segment(json, s));
-        json.endArray()
-                .name("vote")
-                .object()
-                .field("term", content.vote().term())
-                .field(
-                        "votedFor",
-                        content.vote().votedFor().map(BrokerId::value).orElse(null))
-                .endObject()
-                .name("snapshot");
-        content.snapshot().ifPresentOrElse(s -> snapshot(json, s, content.snapshotBytes()), () -> json.value(null));
-    }
-
-    private static void segment(JsonWriter json, StoredSegment stored) {
-        LogSegment segment = stored.segment();
-        json.object()
-                .field("firstIndex", segment.firstIndex())
-                .field("baseOffset", segment.baseOffset())
-                .field("nextOffset", segment.nextOffset())
-                .field("bytes", segment.sizeInBytes())
-                .field("maxTimestamp", segment.maxTimestamp())
-                .name("active")
-                .value(segment.active())
-                .strings("files", stored.files())
-                .endObject();
-    }
-
-    private static void snapshot(JsonWriter json, Snapshot snapshot, int bytes) {
-        json.object()
-                .field("index", snapshot.index())
-                .field("term", snapshot.term())
-                .field("offset", snapshot.offset())
-                .strings("voters", snapshot.voters())
-                .field("bytes", bytes)
-                .endObject();
     }
 }

@@ -7,17 +7,18 @@ import io.gokafka.broker.offline.RecoveryOutlook;
 import io.gokafka.broker.offline.RecoveryOutlook.Partition;
 import io.gokafka.broker.offline.RecoveryOutlook.Risk;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a recovery keeps and loses, for people and for programs. Pure.
@@ -130,34 +131,42 @@ record RecoveryViews(RecoveryOutlook outlook, BrokerId self, Instant now) {
                 + "\nStart new brokers with an empty data directory and --join-addr; topics regain their replicas as they join.\nNever start a lost broker with its old data.";
     }
 
-    void json(JsonWriter json, boolean wasApplied) {
-        json.object()
-                .field("broker", self.value())
-                .field("stage", word(outlook.stage()))
-                .name("recovered")
-                .value(wasApplied)
-                .strings("survivors", outlook.survivors())
-                .strings("lost", outlook.lost())
-                .strings("metadataVoters", outlook.metadataVoters())
-                .field("metadataFrom", outlook.metadataFrom().value())
-                .field(
-                        "metadataTime",
-                        outlook.metadataTime().map(Instant::toString).orElse(null))
-                .strings("damagedLogs", outlook.damagedLogs())
-                .strings("unknownLogs", outlook.unknownLogs())
-                .name("partitions")
-                .array();
-        if (outlook.stage() == RecoveryOutlook.Stage.NEEDED) {
-            outlook.partitions()
-                    .forEach(each -> json.object()
-                            .field("topic", each.name().topic())
-                            .field("partition", each.name().partition())
-                            .field("leader", each.leader().value())
-                            .field("endOffset", each.endOffset())
-                            .field("risk", word(each.risk()))
-                            .endObject());
-        }
-        json.endArray().endObject();
+    record OutlookJson(
+            BrokerId broker,
+            String stage,
+            boolean recovered,
+            Collection<BrokerId> survivors,
+            Collection<BrokerId> lost,
+            Collection<BrokerId> metadataVoters,
+            BrokerId metadataFrom,
+            @Nullable String metadataTime,
+            Collection<String> damagedLogs,
+            Collection<String> unknownLogs,
+            List<PartitionJson> partitions) {}
+
+    record PartitionJson(String topic, int partition, BrokerId leader, long endOffset, String risk) {}
+
+    OutlookJson json(boolean wasApplied) {
+        List<PartitionJson> partitions = outlook.partitions().stream()
+                .map(each -> new PartitionJson(
+                        each.name().topic(),
+                        each.name().partition(),
+                        each.leader(),
+                        each.endOffset(),
+                        word(each.risk())))
+                .toList();
+        return new OutlookJson(
+                self,
+                word(outlook.stage()),
+                wasApplied,
+                outlook.survivors(),
+                outlook.lost(),
+                outlook.metadataVoters(),
+                outlook.metadataFrom(),
+                outlook.metadataTime().map(Instant::toString).orElse(null),
+                outlook.damagedLogs().stream().map(Object::toString).toList(),
+                outlook.unknownLogs().stream().map(Object::toString).toList(),
+                outlook.stage() == RecoveryOutlook.Stage.NEEDED ? partitions : List.of());
     }
 
     private static String word(Enum<?> value) {

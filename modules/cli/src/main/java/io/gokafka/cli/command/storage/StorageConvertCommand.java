@@ -2,6 +2,7 @@ package io.gokafka.cli.command.storage;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.storage.LogConfig;
 import io.gokafka.api.storage.StorageContext;
@@ -21,6 +22,7 @@ import io.gokafka.cli.io.Terminal;
 import io.gokafka.cli.text.Amounts;
 import io.gokafka.cli.text.Progress;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 @Declaration(
@@ -81,11 +83,7 @@ public final class StorageConvertCommand implements Command {
             output.showLine(
                     invocation.out(),
                     done + rest,
-                    json -> json.object()
-                            .field("broker", broker.id().value())
-                            .field("storage", broker.storage())
-                            .field("folder", broker.storageFolder().toString())
-                            .endObject());
+                    () -> new ConvertedJson(broker.id(), broker.storage(), broker.storageFolder()));
             return ExitCode.OK;
         } finally {
             progress.end();
@@ -133,4 +131,6 @@ public final class StorageConvertCommand implements Command {
                 ? ""
                 : "\ndeleted " + folders + (folders == 1 ? " directory" : " directories") + " of old data";
     }
+
+    private record ConvertedJson(BrokerId broker, String storage, Path folder) {}
 }

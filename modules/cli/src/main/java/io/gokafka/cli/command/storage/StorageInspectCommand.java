@@ -2,6 +2,7 @@ package io.gokafka.cli.command.storage;
 
 import com.beust.jcommander.Parameter;
 import com.beust.jcommander.ParametersDelegate;
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.LogId;
 import io.gokafka.api.storage.StorageInspection;
 import io.gokafka.broker.offline.LogName;
@@ -11,7 +12,6 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class StorageInspectCommand implements Command {
             output.show(
                     invocation.out(),
                     () -> segments ? LogViews.segments(logs) : LogViews.table(logs),
-                    json -> json(json, broker, logs, kept));
+                    () -> json(broker, logs, kept));
             if (!output.isJson()) {
                 kept.forEach((id, place) -> invocation
                         .out()
@@ -75,20 +75,27 @@ public final class StorageInspectCommand implements Command {
         }
     }
 
-    private static void json(JsonWriter json, StoppedBroker broker, List<LogReport> logs, Map<LogId, Path> kept) {
-        json.object()
-                .field("broker", broker.id().value())
-                .field("cluster", broker.clusterId())
-                .field("storage", broker.storage())
-                .field("folder", broker.storageFolder().toString())
-                .name("logs")
-                .array();
-        logs.forEach(log -> LogViews.json(json, log));
-        json.endArray().name("setAside").array();
-        kept.forEach((id, place) -> json.object()
-                .field("log", id.value())
-                .field("place", place.toString())
-                .endObject());
-        json.endArray().strings("storagesSetAside", broker.storagesSetAside()).endObject();
+    private record StorageJson(
+            BrokerId broker,
+            String cluster,
+            String storage,
+            Path folder,
+            List<Object> logs,
+            List<QuarantinedJson> setAside,
+            List<Path> storagesSetAside) {}
+
+    private record QuarantinedJson(String log, Path place) {}
+
+    private static StorageJson json(StoppedBroker broker, List<LogReport> logs, Map<LogId, Path> kept) {
+        return new StorageJson(
+                broker.id(),
+                broker.clusterId(),
+                broker.storage(),
+                broker.storageFolder(),
+                logs.stream().map(LogJson::of).toList(),
+                kept.entrySet().stream()
+                        .map(each -> new QuarantinedJson(each.getKey().value(), each.getValue()))
+                        .toList(),
+                broker.storagesSetAside());
     }
 }

@@ -19,7 +19,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -127,10 +127,7 @@ public final class StorageRecoverCommand implements Command {
                     invocation.out(),
                     "exported the state of broker " + broker.id() + " to " + file
                             + "; copy the file to every survivor and keep this broker stopped",
-                    json -> json.object()
-                            .field("broker", broker.id().value())
-                            .field("file", file.toString())
-                            .endObject());
+                    () -> new ExportJson(broker.id(), file));
         }
         return ExitCode.OK;
     }
@@ -153,7 +150,7 @@ public final class StorageRecoverCommand implements Command {
         RecoveryOutlook outlook = recovery.outlook();
         RecoveryViews views = new RecoveryViews(outlook, broker.id(), Instant.now());
         if (!output.isJson()) {
-            invocation.out().line(Texts.printableLines(views.text()));
+            invocation.out().line(TerminalText.printableLines(views.text()));
             invocation.out().flush();
         }
         boolean isNeeded = outlook.stage() != RecoveryOutlook.Stage.NOT_NEEDED;
@@ -164,7 +161,7 @@ public final class StorageRecoverCommand implements Command {
             apply(invocation, broker, recovery);
         }
         if (output.isJson() || (isNeeded && acceptLoss)) {
-            output.showLine(invocation.out(), views.next(), json -> views.json(json, isNeeded && acceptLoss));
+            output.showLine(invocation.out(), views.next(), () -> views.json(isNeeded && acceptLoss));
         }
         if (isNeeded && !acceptLoss) {
             throw CliException.usage(
@@ -197,4 +194,6 @@ public final class StorageRecoverCommand implements Command {
                 new LogConfig(settings.get(LogKeys.SEGMENT_BYTES), settings.get(LogKeys.SEGMENT_AGE)),
                 Instant.now());
     }
+
+    private record ExportJson(BrokerId broker, Path file) {}
 }

@@ -15,7 +15,6 @@ import io.gokafka.cli.command.shared.OutputOptions;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.RecordTemplate;
 import io.gokafka.cli.text.Table;
 import java.nio.file.Files;
@@ -83,7 +82,7 @@ public final class StorageSetAsideCommand implements Command {
             (delete.equals("all") ? items : List.of(named(delete, items)))
                     .forEach(item -> delete(invocation, folder, item));
         } else {
-            output.show(invocation.out(), () -> table(folder, items), json -> json(json, folder, items));
+            output.show(invocation.out(), () -> table(folder, items), () -> json(folder, items));
         }
         return ExitCode.OK;
     }
@@ -135,15 +134,17 @@ public final class StorageSetAsideCommand implements Command {
         return table;
     }
 
-    private static void json(JsonWriter json, SetAsideFolder folder, List<Item> items) {
-        json.array();
-        items.forEach(item -> json.object()
-                .field("name", item.name())
-                .field("kind", item.kind().name().toLowerCase(Locale.ROOT))
-                .field("log", folder.logOf(item).map(LogId::value).orElse(null))
-                .field("since", item.time().toString())
-                .field("bytes", item.bytes())
-                .endObject());
-        json.endArray();
+    private record ItemJson(
+            String name, String kind, @Nullable String log, String since, long bytes) {}
+
+    private static List<ItemJson> json(SetAsideFolder folder, List<Item> items) {
+        return items.stream()
+                .map(item -> new ItemJson(
+                        item.name(),
+                        item.kind().name().toLowerCase(Locale.ROOT),
+                        folder.logOf(item).map(LogId::value).orElse(null),
+                        item.time().toString(),
+                        item.bytes()))
+                .toList();
     }
 }

@@ -54,7 +54,7 @@ public final class StorageVerifyCommand implements Command {
             Findings findings = new Findings(progress, Folders.size(broker.storageFolder()));
             verify(invocation, broker, findings);
             progress.end();
-            output.showLine(invocation.out(), findings.text(), json -> findings.json(json, broker));
+            output.showLine(invocation.out(), findings.text(), () -> findings.json(broker));
             return findings.damaged() > 0 ? ExitCode.FAILED : ExitCode.OK;
         } finally {
             progress.end();

@@ -28,12 +28,10 @@ public final class TieringResumeDeletionCommand extends ClientCommand {
                     partitions == 0
                             ? (result.isStoreResumed() ? "resumed object deletion" : "object deletion was not paused")
                             : "resumed object deletion for " + Amounts.plural(partitions, "partition"),
-                    json -> json.object()
-                            .field("partitions", partitions)
-                            .name("storeResumed")
-                            .value(result.isStoreResumed())
-                            .endObject());
+                    () -> new ResumedJson(partitions, result.isStoreResumed()));
         }
         return ExitCode.OK;
     }
+
+    private record ResumedJson(long partitions, boolean storeResumed) {}
 }

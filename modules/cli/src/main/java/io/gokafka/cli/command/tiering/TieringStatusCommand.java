@@ -10,6 +10,7 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.client.GokafkaClient;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,10 +38,10 @@ public final class TieringStatusCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 OutageWarnings outages = new OutageWarnings(invocation, client)) {
             DescribeTiering.Result state = client.tiering().describe(Objects.requireNonNullElse(topic, ""));
-            output.show(invocation.out(), () -> TieringViews.table(state.partitions()), json -> {
-                TieringViews.json(json.object().name("partitions"), state.partitions());
-                json.strings("attention", state.attention()).endObject();
-            });
+            output.show(
+                    invocation.out(),
+                    () -> TieringViews.table(state.partitions()),
+                    () -> new StatusJson(TieringViews.json(state.partitions()), state.attention()));
             invocation.out().flush();
             outages.unanswered("partition", omitted(client, state));
             TieringViews.warnings(state).forEach(invocation.err()::println);
@@ -59,4 +60,6 @@ public final class TieringStatusCommand extends ClientCommand {
                 .flatMap(each -> ClusterAccess.partitionsOf(each).stream())
                 .filter(partition -> !shown.contains(partition));
     }
+
+    private record StatusJson(List<TieringViews.PartitionJson> partitions, List<String> attention) {}
 }

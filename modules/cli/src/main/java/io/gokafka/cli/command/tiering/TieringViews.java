@@ -3,9 +3,8 @@ package io.gokafka.cli.command.tiering;
 import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.Metadata;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,21 +36,31 @@ public final class TieringViews {
         return table;
     }
 
-    /** An array with an object for each partition. */
-    public static void json(JsonWriter json, List<DescribeTiering.Partition> partitions) {
-        json.array();
-        partitions.forEach(each -> json.object()
-                .field("topic", each.topic())
-                .field("partition", each.partition())
-                .field("localStartOffset", each.localStartOffset())
-                .field("tieredEndOffset", each.tieredEndOffset())
-                .field("localBytes", each.localBytes())
-                .field("remoteBytes", each.remoteBytes())
-                .field("pendingBytes", each.pendingBytes())
-                .field("lagMillis", each.lagMillis())
-                .field("problem", each.problem())
-                .endObject());
-        json.endArray();
+    /** A tiered partition in JSON. */
+    public record PartitionJson(
+            String topic,
+            int partition,
+            long localStartOffset,
+            long tieredEndOffset,
+            long localBytes,
+            long remoteBytes,
+            long pendingBytes,
+            long lagMillis,
+            String problem) {}
+
+    public static List<PartitionJson> json(List<DescribeTiering.Partition> partitions) {
+        return partitions.stream()
+                .map(each -> new PartitionJson(
+                        each.topic(),
+                        each.partition(),
+                        each.localStartOffset(),
+                        each.tieredEndOffset(),
+                        each.localBytes(),
+                        each.remoteBytes(),
+                        each.pendingBytes(),
+                        each.lagMillis(),
+                        each.problem()))
+                .toList();
     }
 
     public static boolean isTiered(Metadata.Topic topic) {
@@ -71,7 +80,7 @@ public final class TieringViews {
                         state.attention().stream()
                                 .filter(sentence ->
                                         failing.stream().noneMatch(each -> sentence.contains(each.problem()))))
-                .map(line -> Texts.printable("warning: " + line))
+                .map(line -> TerminalText.printable("warning: " + line))
                 .toList();
     }
 }

@@ -1,9 +1,9 @@
 package io.gokafka.cli.command.topics;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.PlannedMove;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.time.Duration;
 import java.util.List;
@@ -41,14 +41,12 @@ public final class MoveViews {
         return table;
     }
 
-    static void json(JsonWriter json, List<PlannedMove> moves) {
-        json.array();
-        moves.forEach(move -> json.object()
-                .field("topic", move.partition().topic())
-                .field("partition", move.partition().partition())
-                .strings("from", move.from())
-                .strings("replicas", move.to())
-                .endObject());
-        json.endArray();
+    record MoveJson(String topic, int partition, List<BrokerId> from, List<BrokerId> replicas) {}
+
+    static List<MoveJson> json(List<PlannedMove> moves) {
+        return moves.stream()
+                .map(move ->
+                        new MoveJson(move.partition().topic(), move.partition().partition(), move.from(), move.to()))
+                .toList();
     }
 }

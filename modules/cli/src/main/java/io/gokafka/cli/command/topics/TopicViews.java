@@ -4,14 +4,10 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeTiering;
 import io.gokafka.api.request.ListReassignments.Reassignment;
 import io.gokafka.api.request.Metadata;
-import io.gokafka.cli.command.shared.SettingViews;
-import io.gokafka.cli.command.tiering.TieringViews;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,65 +95,6 @@ public final class TopicViews {
                     text(known.end()));
         });
         return table;
-    }
-
-    /** A topic without the offsets of its partitions. */
-    static void json(JsonWriter json, Metadata.Topic topic) {
-        begin(json, topic).name("partitions").array();
-        topic.partitions().forEach(p -> partition(json, p).endObject());
-        json.endArray().endObject();
-    }
-
-    /** A topic with all that there is to know of it. */
-    static void json(JsonWriter json, Whole whole) {
-        begin(json, whole.topic()).name("settings").array();
-        whole.settings().forEach(s -> SettingViews.json(json, s));
-        json.endArray().name("partitions").array();
-        whole.topic().partitions().forEach(p -> {
-            Offsets known = whole.offsets().get(p.partition());
-            partition(json, p);
-            Reassignment move = whole.moves().get(p.partition());
-            json.strings("adding", move == null ? List.of() : move.adding())
-                    .strings("removing", move == null ? List.of() : move.removing());
-            offset(json, "firstOffset", known.first());
-            offset(json, "endOffset", known.end());
-            json.endObject();
-        });
-        json.endArray();
-        if (!whole.tiering().partitions().isEmpty()) {
-            TieringViews.json(json.name("tiering"), whole.tiering().partitions());
-        }
-        json.endObject();
-    }
-
-    private static JsonWriter begin(JsonWriter json, Metadata.Topic topic) {
-        json.object()
-                .field("name", topic.name())
-                .field("id", topic.id().toString())
-                .field("replicationFactor", topic.replicationFactor());
-        if (topic.lowestFactor() > 0) {
-            json.field("lowestFactor", topic.lowestFactor());
-        }
-        json.name("configs").object();
-        new TreeMap<>(topic.configs()).forEach(json::field);
-        return json.endObject();
-    }
-
-    private static JsonWriter partition(JsonWriter json, Metadata.Partition partition) {
-        return json.object()
-                .field("partition", partition.partition())
-                .field("leader", partition.leader().map(Object::toString).orElse(null))
-                .field("term", partition.term())
-                .strings("replicas", partition.replicas())
-                .strings("available", partition.available());
-    }
-
-    private static void offset(JsonWriter json, String name, OptionalLong offset) {
-        if (offset.isPresent()) {
-            json.field(name, offset.getAsLong());
-        } else {
-            json.field(name, null);
-        }
     }
 
     private static String text(OptionalLong offset) {

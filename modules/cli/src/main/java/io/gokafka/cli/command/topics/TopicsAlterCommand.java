@@ -26,11 +26,13 @@ import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ErrorReport;
 import io.gokafka.cli.error.ExitCode;
 import io.gokafka.cli.text.Amounts;
+import io.gokafka.cli.text.Json;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
 import io.gokafka.client.Topics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -217,11 +219,9 @@ public final class TopicsAlterCommand extends ClientCommand {
         output.showLine(
                 invocation.out(),
                 PreviewViews.text(heading, plan.lines(), loss),
-                json -> PreviewViews.fields(
-                                json.object().field(dryRun ? "wouldAlter" : "altered", plan.topic()),
-                                plan.settings(),
-                                loss)
-                        .endObject());
+                () -> Json.merge(
+                        Map.of(dryRun ? "wouldAlter" : "altered", plan.topic()),
+                        PreviewViews.json(plan.settings(), loss)));
     }
 
     private List<Change> changes() {

@@ -109,8 +109,7 @@ public final class TopicsCreateCommand extends ClientCommand {
         Optional<Metadata.Topic> created = create(client, name, places, settings);
         if (created.isEmpty()) {
             Metadata.Topic there = client.topics().describe(name);
-            output.showLine(
-                    invocation.out(), "topic " + name + " already exists", json -> TopicViews.json(json, there));
+            output.showLine(invocation.out(), "topic " + name + " already exists", () -> TopicJson.of(there));
             return;
         }
         Metadata.Topic topic = waiting.await(created.get());
@@ -123,7 +122,7 @@ public final class TopicsCreateCommand extends ClientCommand {
                         : "; " + Amounts.plural(missing, "partition")
                                 + " still without a leader, because creation is in progress or brokers are unavailable; see 'gokafka topics describe "
                                 + name + "'");
-        output.showLine(invocation.out(), text, json -> TopicViews.json(json, topic));
+        output.showLine(invocation.out(), text, () -> TopicJson.of(topic));
         if (topic.partitions().stream()
                 .anyMatch(partition -> partition.replicas().size() == 2)) {
             TwoReplicasWarning.print(invocation, client, name, topic.replicationFactor());

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 @Declaration(
         arguments = "NAME...",
@@ -48,9 +49,7 @@ public final class TopicsDeleteCommand extends ClientCommand {
                 output.showLine(
                         invocation.out(),
                         deleted ? "deleted topic " + name : "topic " + name + " does not exist",
-                        json -> json.object()
-                                .field("deleted", deleted ? name : null)
-                                .endObject());
+                        () -> new DeletedJson(deleted ? name : null));
             });
         }
         return ExitCode.OK;
@@ -88,4 +87,6 @@ public final class TopicsDeleteCommand extends ClientCommand {
             throw e;
         }
     }
+
+    private record DeletedJson(@Nullable String deleted) {}
 }

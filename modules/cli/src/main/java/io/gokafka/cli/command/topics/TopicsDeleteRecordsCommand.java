@@ -56,11 +56,7 @@ public final class TopicsDeleteRecordsCommand extends ClientCommand {
             output.showLine(
                     invocation.out(),
                     where + " now starts at offset " + first,
-                    json -> json.object()
-                            .field("topic", where.topic())
-                            .field("partition", where.partition())
-                            .field("firstOffset", first)
-                            .endObject());
+                    () -> new StartJson(where.topic(), where.partition(), first));
         }
         return ExitCode.OK;
     }
@@ -91,4 +87,6 @@ public final class TopicsDeleteRecordsCommand extends ClientCommand {
         }
         return Values.offset("--before-offset", before);
     }
+
+    private record StartJson(String topic, int partition, long firstOffset) {}
 }

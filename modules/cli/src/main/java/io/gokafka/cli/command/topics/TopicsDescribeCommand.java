@@ -15,8 +15,8 @@ import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.command.shared.SettingViews;
 import io.gokafka.cli.command.tiering.TieringViews;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.Texts;
 import io.gokafka.client.GokafkaClient;
+import io.gokafka.common.text.TerminalText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +68,12 @@ public final class TopicsDescribeCommand extends ClientCommand {
         if (!output.isJson()) {
             invocation.out().text(heading(whole));
         }
-        output.show(invocation.out(), () -> TopicViews.partitions(whole), json -> TopicViews.json(json, whole));
+        output.show(invocation.out(), () -> TopicViews.partitions(whole), () -> TopicJson.of(whole));
         if (!output.isJson() && !whole.tiering().partitions().isEmpty()) {
             invocation.out().text("\nTiered storage:\n");
-            output.show(
-                    invocation.out(), () -> TieringViews.table(whole.tiering().partitions()), _ -> {});
+            invocation
+                    .out()
+                    .text(TieringViews.table(whole.tiering().partitions()).render());
         }
         invocation.out().flush();
         outages.unanswered(
@@ -115,8 +116,8 @@ public final class TopicsDescribeCommand extends ClientCommand {
                 .forEach(each -> racks.problem(each.replicas())
                         .ifPresent(problem -> invocation
                                 .err()
-                                .println(Texts.printable("warning: partition " + each.partition() + ": " + problem
-                                        + "; see 'gokafka topics move'"))));
+                                .println(TerminalText.printable("warning: partition " + each.partition() + ": "
+                                        + problem + "; see 'gokafka topics move'"))));
     }
 
     private static String heading(TopicViews.Whole whole) {

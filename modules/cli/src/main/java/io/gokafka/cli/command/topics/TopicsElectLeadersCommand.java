@@ -8,7 +8,6 @@ import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
@@ -16,6 +15,7 @@ import io.gokafka.client.Partitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 @Declaration(
         arguments = "[NAME]",
@@ -78,7 +78,7 @@ public final class TopicsElectLeadersCommand extends ClientCommand {
             invocation.out().line("all partitions are already led by their preferred replica");
             return;
         }
-        output.show(invocation.out(), () -> table(outcomes), json -> json(json, outcomes));
+        output.show(invocation.out(), () -> table(outcomes), () -> json(outcomes));
     }
 
     private static Table table(List<Outcome> outcomes) {
@@ -91,14 +91,19 @@ public final class TopicsElectLeadersCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, List<Outcome> outcomes) {
-        json.array();
-        outcomes.forEach(o -> json.object()
-                .field("topic", o.partition().topic())
-                .field("partition", o.partition().partition())
-                .field("preferred", o.preferred().value())
-                .field("failure", o.failure().isEmpty() ? null : o.failure())
-                .endObject());
-        json.endArray();
+    private record OutcomeJson(
+            String topic,
+            int partition,
+            BrokerId preferred,
+            @Nullable String failure) {}
+
+    private static List<OutcomeJson> json(List<Outcome> outcomes) {
+        return outcomes.stream()
+                .map(each -> new OutcomeJson(
+                        each.partition().topic(),
+                        each.partition().partition(),
+                        each.preferred(),
+                        each.failure().isEmpty() ? null : each.failure()))
+                .toList();
     }
 }

@@ -56,14 +56,12 @@ public final class TopicsEmptyCommand extends ClientCommand {
                         (dryRun ? "nothing was changed: would delete " : "deleted ")
                                 + cut.loss().amount() + " from topic "
                                 + cut.topic().name(),
-                        json -> json.object()
-                                .field("topic", cut.topic().name())
-                                .name("dryRun")
-                                .value(dryRun)
-                                .field("records", cut.loss().records())
-                                .endObject());
+                        () -> new EmptiedJson(
+                                cut.topic().name(), dryRun, cut.loss().records()));
             });
         }
         return ExitCode.OK;
     }
+
+    private record EmptiedJson(String topic, boolean dryRun, long records) {}
 }

@@ -24,11 +24,10 @@ public final class TopicsListCommand extends ClientCommand {
             List<Metadata.Topic> topics = client.topics().list().stream()
                     .filter(t -> internal || !TopicNames.isInternal(t.name()))
                     .toList();
-            output.show(invocation.out(), () -> TopicViews.table(topics), json -> {
-                json.array();
-                topics.forEach(t -> TopicViews.json(json, t));
-                json.endArray();
-            });
+            output.show(
+                    invocation.out(),
+                    () -> TopicViews.table(topics),
+                    () -> topics.stream().map(TopicJson::of).toList());
         }
         return ExitCode.OK;
     }

@@ -136,11 +136,7 @@ public final class TopicsMoveCommand extends ClientCommand {
                         : waits
                                 ? "moved " + where + " to " + to
                                 : "moving " + where + " to " + to + "; see 'gokafka topics moves'",
-                json -> json.object()
-                        .field("topic", where.topic())
-                        .field("partition", where.partition())
-                        .strings("replicas", replicas)
-                        .endObject());
+                () -> new MovedJson(where.topic(), where.partition(), replicas));
     }
 
     private void checkRacks(Racks racks, List<BrokerId> replicas, String when) {
@@ -203,7 +199,7 @@ public final class TopicsMoveCommand extends ClientCommand {
         output.showLine(
                 invocation.out(),
                 "canceled the reassignment of " + Amounts.plural(cancelled.size(), "partition"),
-                json -> json.object().strings("cancelled", cancelled).endObject());
+                () -> Map.of("cancelled", cancelled));
     }
 
     private void show(Invocation invocation, List<PlannedMove> moves, int partitions) {
@@ -216,6 +212,8 @@ public final class TopicsMoveCommand extends ClientCommand {
         } else {
             text = waits ? "moved " + count : "moving " + count + "; see 'gokafka topics moves'";
         }
-        output.showLine(invocation.out(), text, json -> MoveViews.json(json, moves));
+        output.showLine(invocation.out(), text, () -> MoveViews.json(moves));
     }
+
+    private record MovedJson(String topic, int partition, List<BrokerId> replicas) {}
 }

@@ -1,5 +1,6 @@
 package io.gokafka.cli.command.topics;
 
+import io.gokafka.api.BrokerId;
 import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ListReassignments.Reassignment;
@@ -8,7 +9,6 @@ import io.gokafka.cli.command.shared.ClientCommand;
 import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 @Declaration(summary = "list reassignments in progress", examples = "gokafka topics moves", details = """
@@ -32,7 +33,12 @@ public final class TopicsMovesCommand extends ClientCommand {
             Map<TopicPartition, DescribeStatus.Move> progress = status.stream()
                     .flatMap(found -> found.moves().stream())
                     .collect(Collectors.toMap(DescribeStatus.Move::partition, move -> move));
-            output.show(invocation.out(), () -> table(moves, progress), json -> json(json, moves, progress));
+            output.show(
+                    invocation.out(),
+                    () -> table(moves, progress),
+                    () -> moves.stream()
+                            .map(move -> json(move, find(progress, move)))
+                            .toList());
             if (!output.isJson() && status.isPresent()) {
                 invocation.out().flush();
                 invocation.err().println(MoveViews.summary(status.get()));
@@ -71,23 +77,26 @@ public final class TopicsMovesCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(
-            JsonWriter json, List<Reassignment> moves, Map<TopicPartition, DescribeStatus.Move> progress) {
-        json.array();
-        for (Reassignment move : moves) {
-            json.object()
-                    .field("topic", move.topic())
-                    .field("partition", move.partition())
-                    .strings("replicas", move.replicas())
-                    .strings("adding", move.adding())
-                    .strings("removing", move.removing());
-            find(progress, move).ifPresent(found -> {
-                json.field("copied", found.copied()).field("total", found.total());
-                found.secondsLeft().ifPresent(seconds -> json.field("secondsLeft", seconds));
-            });
-            json.endObject();
-        }
-        json.endArray();
+    private record ReassignmentJson(
+            String topic,
+            int partition,
+            List<BrokerId> replicas,
+            List<BrokerId> adding,
+            List<BrokerId> removing,
+            Optional<Long> copied,
+            Optional<Long> total,
+            OptionalLong secondsLeft) {}
+
+    private static ReassignmentJson json(Reassignment move, Optional<DescribeStatus.Move> progress) {
+        return new ReassignmentJson(
+                move.topic(),
+                move.partition(),
+                move.replicas(),
+                move.adding(),
+                move.removing(),
+                progress.map(DescribeStatus.Move::copied),
+                progress.map(DescribeStatus.Move::total),
+                progress.map(DescribeStatus.Move::secondsLeft).orElse(OptionalLong.empty()));
     }
 
     private static Optional<DescribeStatus.Move> find(

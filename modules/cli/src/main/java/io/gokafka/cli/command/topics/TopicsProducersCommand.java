@@ -8,7 +8,6 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.time.Instant;
@@ -33,7 +32,7 @@ public final class TopicsProducersCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
             List<Producer> producers = client.partitions().producers(where);
-            output.show(invocation.out(), () -> table(producers), json -> json(json, producers));
+            output.show(invocation.out(), () -> table(producers), () -> json(producers));
         }
         return ExitCode.OK;
     }
@@ -49,15 +48,13 @@ public final class TopicsProducersCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, List<Producer> producers) {
-        json.array();
-        producers.forEach(p -> json.object()
-                .field("producer", p.id())
-                .field("epoch", p.epoch())
-                .field("lastSequence", p.lastSequence())
-                .field("lastTimestamp", p.lastTimestamp())
-                .field("transactionStart", p.transactionStart())
-                .endObject());
-        json.endArray();
+    private record ProducerJson(
+            long producer, int epoch, int lastSequence, long lastTimestamp, long transactionStart) {}
+
+    private static List<ProducerJson> json(List<Producer> producers) {
+        return producers.stream()
+                .map(each -> new ProducerJson(
+                        each.id(), each.epoch(), each.lastSequence(), each.lastTimestamp(), each.transactionStart()))
+                .toList();
     }
 }

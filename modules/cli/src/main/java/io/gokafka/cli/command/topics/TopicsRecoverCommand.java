@@ -12,7 +12,6 @@ import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.MajorityHint;
 import io.gokafka.cli.error.CliException;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import io.gokafka.client.OperationTimeoutException;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 @Declaration(
         arguments = "NAME",
@@ -74,7 +74,7 @@ public final class TopicsRecoverCommand extends ClientCommand {
                 return ExitCode.OK;
             }
             Metadata.Topic now = client.topics().describe(name);
-            output.show(invocation.out(), () -> table(outcomes, now), json -> json(json, outcomes, now));
+            output.show(invocation.out(), () -> table(outcomes, now), () -> json(outcomes, now));
             if (!output.isJson()) {
                 client.brokers().cluster().brokers().stream()
                         .filter(broker -> !broker.alive())
@@ -143,14 +143,19 @@ public final class TopicsRecoverCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, List<Outcome> outcomes, Metadata.Topic now) {
-        json.array();
-        outcomes.forEach(o -> json.object()
-                .field("topic", o.partition().topic())
-                .field("partition", o.partition().partition())
-                .field("leader", leader(o, now).map(BrokerId::value).orElse(null))
-                .field("failure", o.failure().isEmpty() ? null : o.failure())
-                .endObject());
-        json.endArray();
+    private record OutcomeJson(
+            String topic,
+            int partition,
+            @Nullable BrokerId leader,
+            @Nullable String failure) {}
+
+    private static List<OutcomeJson> json(List<Outcome> outcomes, Metadata.Topic now) {
+        return outcomes.stream()
+                .map(each -> new OutcomeJson(
+                        each.partition().topic(),
+                        each.partition().partition(),
+                        leader(each, now).orElse(null),
+                        each.failure().isEmpty() ? null : each.failure()))
+                .toList();
     }
 }

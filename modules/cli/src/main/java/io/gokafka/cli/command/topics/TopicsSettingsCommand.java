@@ -26,8 +26,7 @@ public final class TopicsSettingsCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
             List<DescribeConfig.Entry> settings = client.topics().settings(name);
-            output.show(
-                    invocation.out(), () -> SettingViews.table(settings), json -> SettingViews.json(json, settings));
+            output.show(invocation.out(), () -> SettingViews.table(settings), () -> SettingViews.json(settings));
         }
         return ExitCode.OK;
     }

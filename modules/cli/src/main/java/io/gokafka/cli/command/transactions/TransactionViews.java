@@ -1,12 +1,13 @@
 package io.gokafka.cli.command.transactions;
 
+import io.gokafka.api.TopicPartition;
 import io.gokafka.api.request.DescribeTransaction;
 import io.gokafka.api.request.TransactionState;
 import io.gokafka.cli.text.Amounts;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
-import io.gokafka.cli.text.Texts;
+import io.gokafka.common.text.TerminalText;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 
 /** Transactional producers as text and JSON. */
@@ -23,7 +24,7 @@ final class TransactionViews {
     }
 
     static String heading(String name, DescribeTransaction.Result producer) {
-        return "Transactional ID:  " + Texts.printable(name) + "\nProducer ID:       "
+        return "Transactional ID:  " + TerminalText.printable(name) + "\nProducer ID:       "
                 + producer.producer().id() + "\nEpoch:             "
                 + producer.producer().epoch() + "\nState:             "
                 + state(producer.state()) + "\nOpen since:        "
@@ -37,17 +38,23 @@ final class TransactionViews {
         return table;
     }
 
-    static void json(JsonWriter json, String name, DescribeTransaction.Result producer) {
-        json.object()
-                .field("transactionalId", name)
-                .field("producer", producer.producer().id())
-                .field("epoch", producer.producer().epoch())
-                .field("state", state(producer.state()))
-                .field("started", producer.started())
-                .field("timeoutMs", producer.timeout().toMillis())
-                .strings(
-                        "partitions",
-                        producer.partitions().stream().map(Object::toString).toList())
-                .endObject();
+    record TransactionJson(
+            String transactionalId,
+            long producer,
+            int epoch,
+            String state,
+            long started,
+            long timeoutMs,
+            List<TopicPartition> partitions) {}
+
+    static TransactionJson json(String name, DescribeTransaction.Result producer) {
+        return new TransactionJson(
+                name,
+                producer.producer().id(),
+                producer.producer().epoch(),
+                state(producer.state()),
+                producer.started(),
+                producer.timeout().toMillis(),
+                producer.partitions());
     }
 }

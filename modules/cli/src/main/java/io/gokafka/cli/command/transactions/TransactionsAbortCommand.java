@@ -65,11 +65,7 @@ public final class TransactionsAbortCommand extends ClientCommand {
                     invocation.out(),
                     (aborted ? "aborted the transaction of " + name : name + " had no open transaction")
                             + "; the producer is fenced until it restarts",
-                    json -> json.object()
-                            .field("transactionalId", name)
-                            .name("aborted")
-                            .value(aborted)
-                            .endObject());
+                    () -> new AbortedJson(name, aborted));
         }
         return ExitCode.OK;
     }
@@ -86,12 +82,12 @@ public final class TransactionsAbortCommand extends ClientCommand {
             output.showLine(
                     invocation.out(),
                     "aborted the transaction starting at offset " + offset + " in " + where,
-                    json -> json.object()
-                            .field("topic", where.topic())
-                            .field("partition", where.partition())
-                            .field("startOffset", offset)
-                            .endObject());
+                    () -> new HangingJson(where.topic(), where.partition(), offset));
         }
         return ExitCode.OK;
     }
+
+    private record AbortedJson(String transactionalId, boolean aborted) {}
+
+    private record HangingJson(String topic, int partition, long startOffset) {}
 }

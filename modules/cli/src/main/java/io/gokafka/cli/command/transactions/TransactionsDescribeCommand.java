@@ -24,7 +24,7 @@ public final class TransactionsDescribeCommand extends ClientCommand {
             output.show(
                     invocation.out(),
                     () -> TransactionViews.partitions(producer),
-                    json -> TransactionViews.json(json, name, producer));
+                    () -> TransactionViews.json(name, producer));
         }
         return ExitCode.OK;
     }

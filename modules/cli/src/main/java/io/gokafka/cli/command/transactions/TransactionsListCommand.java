@@ -6,7 +6,6 @@ import io.gokafka.cli.command.shared.Declaration;
 import io.gokafka.cli.command.shared.Invocation;
 import io.gokafka.cli.command.shared.OutageWarnings;
 import io.gokafka.cli.error.ExitCode;
-import io.gokafka.cli.text.JsonWriter;
 import io.gokafka.cli.text.Table;
 import io.gokafka.client.GokafkaClient;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class TransactionsListCommand extends ClientCommand {
         try (GokafkaClient client = connection.connect(invocation);
                 var _ = new OutageWarnings(invocation, client)) {
             List<Transaction> transactions = client.transactions().list();
-            output.show(invocation.out(), () -> table(transactions), json -> json(json, transactions));
+            output.show(invocation.out(), () -> table(transactions), () -> json(transactions));
         }
         return ExitCode.OK;
     }
@@ -41,14 +40,15 @@ public final class TransactionsListCommand extends ClientCommand {
         return table;
     }
 
-    private static void json(JsonWriter json, List<Transaction> transactions) {
-        json.array();
-        transactions.forEach(t -> json.object()
-                .field("transactionalId", t.transactionalId())
-                .field("producer", t.producerId())
-                .field("state", TransactionViews.state(t.state()))
-                .field("started", t.started())
-                .endObject());
-        json.endArray();
+    private record RowJson(String transactionalId, long producer, String state, long started) {}
+
+    private static List<RowJson> json(List<Transaction> transactions) {
+        return transactions.stream()
+                .map(each -> new RowJson(
+                        each.transactionalId(),
+                        each.producerId(),
+                        TransactionViews.state(each.state()),
+                        each.started()))
+                .toList();
     }
 }
