@@ -146,8 +146,8 @@ class AdminCommandsTest {
     @Test
     void brokersAreListedAndDescribed() {
         assertEquals("""
-                ID     NODE ID  ALIVE  LEAVING  METADATA  LEADERS  REPLICAS  ADDRESSES
-                node1        1  yes    no       leader          3         3  grpc=127.0.0.1:9092
+                ID     NODE ID  ALIVE  LEAVING  METADATA  LEADERS  REPLICAS  FEATURE LEVEL  MAX LEVEL  ADDRESSES
+                node1        1  yes    no       leader          3         3             19         20  grpc=127.0.0.1:9092
                 """, run("brokers", "list"));
         assertTrue(run("brokers", "describe", "node1").contains("uptime         1d 6h\n"));
         assertTrue(run("brokers", "describe", "node1").endsWith("disk           1.0 MB free of 4.0 MB\n"));

@@ -16,6 +16,8 @@ import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.DescribePrefixLimits;
+import io.gokafka.api.request.DescribeRevocations;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Feature;
@@ -216,6 +218,8 @@ final class FakeCluster implements Connector, ClientTransportProvider, ClientTra
             case DescribeLogs _ -> new DescribeLogs.Result("/data/logs", 4_000_000, 1_000_000, List.of());
             case DescribeConfig _ -> new DescribeConfig.Result(List.of());
             case CheckPrefixLimits _ -> new CheckPrefixLimits.Result(Optional.empty());
+            case DescribePrefixLimits() -> new DescribePrefixLimits.Result(List.of());
+            case DescribeRevocations() -> new DescribeRevocations.Result(List.of(), List.of());
             case ListReassignments _ -> new ListReassignments.Result(List.of());
             case RemoveBroker(BrokerId id, var _) ->
                 throw new RequestException(

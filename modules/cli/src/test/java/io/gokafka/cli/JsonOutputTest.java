@@ -11,6 +11,7 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeLinks;
 import io.gokafka.api.request.DescribeLogs;
+import io.gokafka.api.request.DescribePrefixLimits;
 import io.gokafka.api.request.Feature;
 import io.gokafka.api.request.GroupState;
 import io.gokafka.api.request.GroupType;
@@ -106,6 +107,7 @@ class JsonOutputTest extends StoppedBrokerFixture {
                         new Metadata.Topic("orders", new UUID(1, 2), 3, configs, List.of(partition), isFull ? 1 : 0))
                 .answering(DescribeBroker.class, samples::to)
                 .answering(DescribeLogs.class, samples::to)
+                .answering(DescribePrefixLimits.class, samples::to)
                 .answering(DescribeConfig.class, samples::to)
                 .answering(ListReassignments.class, samples::to)
                 .answering(RemoveBroker.class, samples::to)

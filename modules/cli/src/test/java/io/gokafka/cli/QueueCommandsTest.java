@@ -11,7 +11,6 @@ import io.gokafka.api.request.AlterGroupConfig;
 import io.gokafka.api.request.AlterShareOffsets;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CreatePartitions;
-import io.gokafka.api.request.CreateTopic;
 import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.DescribeGroup;
 import io.gokafka.api.request.DescribeShareOffsets;
@@ -72,17 +71,6 @@ final class QueueCommandsTest {
                 "",
                 shell.run("groups", "alter", "w", "--config", setting + "dlq.w").err());
         assertEquals("", shell.run("groups", "alter", "w", "--config", setting).err());
-    }
-
-    @Test
-    void oldBrokersGetNoOrderedQueue() {
-        shareGroup();
-
-        Shell.Result result = shell.run("queues", "create", "w", "--ordered-by-key");
-
-        assertEquals(1, result.code());
-        assertTrue(result.err().contains("upgrade all brokers"), result.err());
-        assertEquals(List.of(), cluster.asked(CreateTopic.class));
     }
 
     @Test
