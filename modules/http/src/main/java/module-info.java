@@ -1,4 +1,4 @@
-/** The HTTP server of the health routes, the console, the metrics and the schema registry. No API for programs. */
+/** The HTTP server for health probes, the console, metrics and the schema registry. Not a public API. */
 module io.gokafka.http {
     requires transitive io.gokafka.api;
     requires transitive io.gokafka.common;

@@ -1,8 +1,8 @@
 /**
- * The native API over gRPC: server and client. A plugin: nothing depends on it, so nothing is exported.
+ * The server and client of the native gRPC API. Nothing depends on this plugin, so it exports nothing.
  *
- * <p>gRPC comes without module descriptors, so it must stay in this plugin's layer. Guava and perfmark, which it needs, are not
- * required here: all modules of a plugin's folder are resolved.
+ * <p>gRPC has no module descriptors, so it must stay in this plugin's layer. Its dependencies Guava and perfmark need not be required here,
+ * because all modules in a plugin's directory are resolved.
  */
 module io.gokafka.transport.grpc {
     requires com.google.protobuf;

@@ -83,12 +83,12 @@ public interface Consensus extends AutoCloseable {
 
     /**
      * Limits how fast logs are copied to new replicas from now on, including copies in progress. There is no limit before the first call.
-     * The caller gives all brokers the same limits, and sets none while any broker in the cluster runs a version without this method. Does
-     * not block.
+     * The caller gives all brokers the same limits. Does not block.
      *
      * <p>A new replica is a learner, or a voter that started with an empty store and does not count yet. A copy may exceed a limit by one
      * message. It may also exceed a limit by as much as it needs to outpace the group's new entries, so that every copy finishes. The
      * following are never throttled:
+     *
      * <ul>
      *   <li>a voter that counts, however far behind it is;
      *   <li>a replica without which the group cannot commit;

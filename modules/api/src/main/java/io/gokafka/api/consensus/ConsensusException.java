@@ -86,7 +86,7 @@ public abstract sealed class ConsensusException extends RuntimeException {
         }
     }
 
-    /** The request makes no sense in the group's current state; nothing was done. */
+    /** The request is invalid in the group's current state; nothing was done. */
     public static final class Refused extends ConsensusException {
         private static final long serialVersionUID = 1L;
 

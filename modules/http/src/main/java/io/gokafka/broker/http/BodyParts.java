@@ -1,17 +1,19 @@
 package io.gokafka.broker.http;
 
 /**
- * The rest of a body that is made while it is sent, so the whole body is never in memory.
+ * The remainder of a streamed response body, generated part by part so that it is never all in memory.
  *
- * <p>Threading: one thread at a time. {@link #next} runs in {@link HttpRequest.Peer#compute}, and must not wait.
+ * <p><b>Threading.</b> One thread at a time. {@link #next} runs in {@link HttpRequest.Peer#compute} and must not block.
  */
 public interface BodyParts {
-    /** Whether a part is left. */
+    /** Whether there is another part. */
     boolean hasNext();
 
-    /** Makes the next part, which may be empty. An exception closes the connection, so the client sees that the body is incomplete. */
+    /**
+     * Generates the next part, which may be empty. An exception closes the connection, so the client can tell that the body is incomplete.
+     */
     byte[] next();
 
-    /** About how many bytes of memory stay in use until the last part is sent. */
+    /** The approximate memory, in bytes, that stays in use until the last part is sent. */
     long heldBytes();
 }

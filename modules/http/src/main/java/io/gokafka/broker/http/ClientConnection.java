@@ -18,11 +18,11 @@ import javax.net.ssl.SSLSession;
 import org.eclipse.jetty.util.IO;
 import org.jspecify.annotations.Nullable;
 
-/** What the server knows of one connection: its place at the port's guard, its user and its deadline. Safe for use by several threads. */
+/** The state of one connection: its slot in the port guard, its user and its deadline. Thread-safe. */
 final class ClientConnection implements HttpRequest.Peer {
     private static final CpuThreads CPU = new CpuThreads("HTTP requests");
 
-    /** A probe never logs in. Its connection ends by an answer's {@code Connection: close}, well before the guard would cut it. */
+    /** A probe never logs in, so its connection is ended with {@code Connection: close} well before the guard would drop it. */
     private static final long PROBE_NANOS = PortLimits.LOGIN_TIME.dividedBy(2).toNanos();
 
     private static final int PROBE_BYTES = PortLimits.BYTES_BEFORE_LOGIN / 3;
@@ -34,7 +34,7 @@ final class ClientConnection implements HttpRequest.Peer {
     private final Admission admission;
     private final HeaderLines lines = new HeaderLines();
     private final long acceptedNanos = System.nanoTime();
-    private final AtomicLong bytes = new AtomicLong(); // since the last login of a request
+    private final AtomicLong bytes = new AtomicLong(); // since the last authenticated request
     private volatile @Nullable SSLEngine tls;
     private volatile String user = "";
     private volatile Optional<Session> byCertificate = Optional.empty();
@@ -55,7 +55,7 @@ final class ClientConnection implements HttpRequest.Peer {
         admission = port.guard().admitStranger(remote, this::close).orElseThrow();
     }
 
-    /** From now on the end point has to be closed, not only its channel. */
+    /** Hands the channel to an end point, which must be closed instead from now on. */
     synchronized void readBy(Closeable endPoint) throws IOException {
         if (isClosed) {
             throw new IOException("the connection is closed");
@@ -71,7 +71,7 @@ final class ClientConnection implements HttpRequest.Peer {
         return lines;
     }
 
-    /** Who has sent the current request; empty text before its login. */
+    /** The user of the current request; empty before it is authenticated. */
     String user() {
         return user;
     }
@@ -87,7 +87,9 @@ final class ClientConnection implements HttpRequest.Peer {
         tls = engine;
     }
 
-    /** Runs a step of the TLS handshake later. The wait for a thread is not the client's fault, so only the guard's deadline counts it. */
+    /**
+     * Queues a step of the TLS handshake. Waiting for a thread is not the client's fault, so it counts only against the guard's deadline.
+     */
     void queueHandshake(Runnable step) {
         long queuedNanos = System.nanoTime();
         synchronized (this) {
@@ -146,13 +148,13 @@ final class ClientConnection implements HttpRequest.Peer {
         });
     }
 
-    /** The current thread works on a request. The connection has no deadline of its own until {@link #answered}. */
+    /** Marks the current thread as handling a request, which suspends the connection's deadline until {@link #answered}. */
     synchronized void answering() {
         worker = Thread.currentThread();
         user = "";
     }
 
-    /** The next request has to come in time. A client that was told to close gets a moment to do so. */
+    /** Restarts the deadline for the next request. A client that was told to close gets a short grace period. */
     synchronized void answered(boolean stays) {
         worker = null;
         mustGoOnWithin(!stays ? CLOSE_TIME : isLoggedIn ? HttpLimits.KEEP_ALIVE_TIME : HttpLimits.HEAD_TIME);
@@ -162,7 +164,7 @@ final class ClientConnection implements HttpRequest.Peer {
         deadlineNanos = System.nanoTime() + time.toNanos();
     }
 
-    /** Whether the connection may stay open after the current answer. */
+    /** Whether the connection may stay open after the current response. */
     boolean mayStay() {
         return admission.isStranger()
                 ? System.nanoTime() - acceptedNanos < PROBE_NANOS && bytes.get() < PROBE_BYTES
@@ -170,8 +172,8 @@ final class ClientConnection implements HttpRequest.Peer {
     }
 
     /**
-     * Closes an idle connection whose time is over, or whose certificate has ended. The client then shows its new certificate, and no request
-     * fails. Nothing is logged: browsers and load balancers open connections that they never use.
+     * Closes an idle connection if it has timed out or its certificate is no longer valid. The client then reconnects with its new
+     * certificate, and no request fails. Nothing is logged, because browsers and load balancers open connections that they never use.
      */
     void closeIfOverdue() {
         boolean hasEnded = byCertificate.flatMap(Session::ended).isPresent();
@@ -184,7 +186,7 @@ final class ClientConnection implements HttpRequest.Peer {
         }
     }
 
-    /** Idempotent. A login that waits is interrupted, so that the threads of evicted connections do not pile up. */
+    /** Idempotent. Interrupts a pending login, so that the threads of evicted connections do not pile up. */
     void close() {
         Closeable toClose;
         synchronized (this) {

@@ -10,9 +10,9 @@ import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.util.thread.Scheduler;
 
-/** A client's socket as Jetty reads it. It counts what arrives, and makes connections take turns. */
+/** Jetty's end point for a client socket. It counts incoming bytes and makes connections take turns. */
 final class ClientEndPoint extends SocketChannelEndPoint {
-    /** Jetty reads until the socket is empty, so a fast sender would keep a thread. After this much the socket plays empty. */
+    /** Jetty reads until the socket is empty, so a fast sender could monopolize a thread. After this many bytes, a read returns 0. */
     private static final int TURN_BYTES = 16 << 10;
 
     private final ClientConnection client;
@@ -28,7 +28,7 @@ final class ClientEndPoint extends SocketChannelEndPoint {
         this.client = client;
     }
 
-    /** The client behind an end point, plain or with TLS. */
+    /** The connection behind a plain or TLS end point. */
     static ClientConnection clientOf(EndPoint endPoint) {
         return endPoint instanceof EndPoint.Wrapper tls ? clientOf(tls.unwrap()) : ((ClientEndPoint) endPoint).client;
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A {@link ClusterView} as text: the JSON of {@code /cluster}, and the lines that a joining broker reads. */
+/** Renders a {@link ClusterView} as the JSON of {@code /cluster}, or as the lines that a joining broker reads. */
 final class ClusterDocument {
     private ClusterDocument() {}
 
@@ -28,7 +28,7 @@ final class ClusterDocument {
         return Json.of(document);
     }
 
-    /** A line {@code id host:port} for each broker that has an endpoint of a transport; those that are alive come first. */
+    /** One {@code id host:port} line for each broker with an endpoint for the transport, live brokers first. */
     static String lines(ClusterView view, String transport) {
         return view.brokers().stream()
                 .sorted(Comparator.comparing((BrokerInfo broker) -> !broker.alive())

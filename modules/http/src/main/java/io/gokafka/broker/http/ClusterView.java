@@ -9,13 +9,12 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * The cluster as one broker knows it.
+ * One broker's view of the cluster.
  *
- * @param clusterId the cluster; empty while the broker has not joined one
- * @param self the broker that answers
- * @param metadataLeader the broker that leads the cluster's metadata, if known
- * @param brokers the members
- * @param topics the topics
+ * @param clusterId empty until the broker has joined a cluster
+ * @param self the broker that responds
+ * @param metadataLeader the leader of the metadata log, if known
+ * @param brokers the cluster's members
  */
 public record ClusterView(
         Optional<String> clusterId,
@@ -28,7 +27,7 @@ public record ClusterView(
         topics = List.copyOf(topics);
     }
 
-    /** With some of its topics only, chosen by name. */
+    /** A copy with only the topics whose names match. */
     ClusterView only(Predicate<String> shown) {
         return new ClusterView(
                 clusterId,
@@ -48,12 +47,11 @@ public record ClusterView(
     /**
      * A partition.
      *
-     * @param partition its number
      * @param leader its leader, if known
-     * @param term the leader's term; 0 when unknown
-     * @param replicas the brokers that keep it
-     * @param missing those of them whose replica does not take part, with the reasons
-     * @param highWatermark the offset after the last committed record, if this broker keeps the partition
+     * @param term the leader's term; 0 if unknown
+     * @param replicas the brokers that host it
+     * @param missing the replicas that are not participating, with the reasons
+     * @param highWatermark the offset after the last committed record, if this broker hosts the partition
      */
     public record Partition(
             int partition,

@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Takes requests from Jetty. A health probe is answered on Jetty's threads; any other request gets a virtual thread. */
+/** Receives requests from Jetty. Health probes are handled on Jetty's threads, and every other request gets a virtual thread. */
 final class Dispatcher extends Handler.Abstract {
     private final HttpHandler handler;
     private final UserShares bodies =
@@ -30,7 +30,7 @@ final class Dispatcher extends Handler.Abstract {
                 ? Optional.of(JettyErrorHandler.largeHead())
                 : exchange.answerAtOnce(handler);
         if (ready.isPresent() && !exchange.hasBody()) {
-            // Through the queue, so that a connection with many pipelined probes takes turns with the others.
+            // Go through the queue, so that a connection with many pipelined probes cannot starve the others.
             request.getComponents().getExecutor().execute(() -> exchange.sendAtOnce(ready.get()));
         } else {
             threads.execute(() -> exchange.serve(ready, handler, answers));

@@ -22,7 +22,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** One request and its answer, between Jetty's types and ours. For one thread at a time. */
+/** Converts one request and its response between Jetty's types and ours. Used by one thread at a time. */
 final class Exchange {
     private static final System.Logger LOG = System.getLogger(Exchange.class.getName());
 
@@ -75,7 +75,7 @@ final class Exchange {
         }
     }
 
-    /** Sends a small answer without waiting. */
+    /** Sends a small response without blocking. */
     void sendAtOnce(HttpAnswer answer) {
         stays = client.mayStay();
         client.answered(stays);
@@ -83,7 +83,7 @@ final class Exchange {
         response.write(true, ByteBuffer.wrap(answer.body()), done);
     }
 
-    /** Asks the handler, unless the answer is {@code ready}, and sends the answer. Blocks. */
+    /** Sends the {@code ready} response, or else the handler's. Blocks. */
     void serve(Optional<HttpAnswer> ready, HttpHandler handler, UserShares answers) {
         client.answering();
         boolean isSent = false;
@@ -139,9 +139,9 @@ final class Exchange {
         return HttpAnswer.error(500, "internal error; see the broker log for details");
     }
 
-    /** Only the waits for the client count against the time for the transfer. */
+    /** Only time spent waiting for the client counts against the transfer timeout. */
     private void send(HttpAnswer answer) throws InterruptedException, ExecutionException, TimeoutException {
-        // After 401 the client has to connect again, and so shows its certificate again.
+        // A 401 forces the client to reconnect, so that it presents its certificate again.
         stays = body.isRead() && answer.status() != 401 && client.mayStay();
         putHead(answer, response, stays);
         BodyParts rest = answer.rest().filter(BodyParts::hasNext).orElse(null);
@@ -152,7 +152,7 @@ final class Exchange {
         }
     }
 
-    /** In slices, as the JDK copies all that it is given into direct memory. Returns what is left of the timeout. */
+    /** Writes in slices, because the JDK copies each write into direct memory. Returns the remaining timeout. */
     private long sendPart(byte[] all, boolean isLastPart, long timeoutNanos)
             throws InterruptedException, ExecutionException, TimeoutException {
         long nanosLeft = timeoutNanos;

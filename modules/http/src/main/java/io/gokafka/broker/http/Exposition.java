@@ -13,14 +13,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Writes Prometheus' text format 0.0.4, or OpenMetrics 1.0. A family is begun, and then its samples are added. Samples whose number clients
- * choose go through {@link #addEach}, so a large page is never in memory. For one thread at a time.
+ * Writes the Prometheus text format 0.0.4, or OpenMetrics 1.0. Begin a metric family, then add its samples. When clients control the number
+ * of samples, use {@link #addEach}, so that a large page is never in memory. Not thread-safe.
  */
 public final class Exposition {
     private static final int PART_CHARS = 128 << 10;
     private static final Pattern SPELLED_OUT = Pattern.compile("\\\\u[0-9a-f]{4}");
 
-    /** What is still to be written, in order. A step writes a little, and returns false when it has finished. */
+    /** The pending output, in order. Each step writes a little per call, and returns false once it is finished. */
     private final Queue<BooleanSupplier> steps = new ArrayDeque<>();
 
     private final StringBuilder text = new StringBuilder();
@@ -35,7 +35,7 @@ public final class Exposition {
         return begin(family, family, "gauge", help);
     }
 
-    /** The name ends with {@code _total}. */
+    /** Begins a counter, whose name ends with {@code _total}. */
     public Exposition counter(String family, String help) {
         return begin(openMetrics ? family.substring(0, family.lastIndexOf('_')) : family, family, "counter", help);
     }
@@ -54,12 +54,12 @@ public final class Exposition {
         return this;
     }
 
-    /** Adds a sample; {@code labels} are names and values in turn. */
+    /** Adds a sample. {@code labels} alternates between names and values. */
     public void add(Number value, String... labels) {
         part("", value, labels);
     }
 
-    /** The same under the family's name with a suffix. */
+    /** Adds a sample named after the family, plus a suffix. */
     public void part(String suffix, Number value, String... labels) {
         text.append(name).append(suffix);
         for (int i = 0; i < labels.length; i += 2) {
@@ -91,21 +91,21 @@ public final class Exposition {
         }
     }
 
-    /** Control characters, Unicode's line breaks, and the characters that turn text around. The formats have no escapes for them. */
+    /** Control characters, Unicode line breaks and bidirectional controls, for which the formats have no escapes. */
     private static boolean actsOnTerminal(char c) {
         return Character.isISOControl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
     }
 
-    /** Such a backslash is spelled out too, so that two names never get the same series. */
+    /** A backslash that looks like one of our escapes is escaped too, so that two names never map to the same series. */
     private static boolean looksSpelledOut(String value, int backslash) {
         return SPELLED_OUT.matcher(value).region(backslash, value.length()).lookingAt();
     }
 
     /**
-     * Adds the samples of many items to the current family, later, while the page is sent.
+     * Adds the samples of many items to the current family lazily, while the page is being sent.
      *
-     * @param items must not change any more
-     * @param samples calls {@link #add} a few times for one item
+     * @param items must not be modified afterward
+     * @param samples calls {@link #add} a few times per item
      */
     public <T> void addEach(Iterable<T> items, Consumer<T> samples) {
         queueText();
@@ -135,9 +135,9 @@ public final class Exposition {
     }
 
     /**
-     * Ends the page. A large page is streamed.
+     * Finishes the page, which is streamed if it is large.
      *
-     * @param itemBytes about how much memory the items of {@link #addEach} keep in use
+     * @param itemBytes the approximate memory retained by the items passed to {@link #addEach}
      */
     public HttpAnswer toAnswer(long itemBytes) {
         String type = openMetrics ? "application/openmetrics-text; version=1.0.0" : "text/plain; version=0.0.4";

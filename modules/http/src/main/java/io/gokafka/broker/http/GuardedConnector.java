@@ -20,7 +20,7 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
-/** Puts each accepted connection under the port's {@link PortGuard}, and closes connections whose time is over. */
+/** Registers each accepted connection with the port's {@link PortGuard}, and closes connections that time out. */
 final class GuardedConnector extends ServerConnector {
     private static final Duration SWEEP = Duration.ofSeconds(1);
 
@@ -32,9 +32,9 @@ final class GuardedConnector extends ServerConnector {
     GuardedConnector(Server server, PortLimits limits, Security security, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
         this.limits = limits;
-        // Health probes share their address with other clients, so no limit by address applies.
+        // Health probes share their IP address with other clients, so there is no per-address limit.
         guard = new PortGuard(limits, security, AddressLimit.NONE, System::nanoTime);
-        setIdleTimeout(0); // a byte now and then would reset it; ClientConnection has deadlines instead
+        setIdleTimeout(0); // trickling bytes would reset it, so ClientConnection has deadlines instead
     }
 
     @Override
@@ -83,7 +83,7 @@ final class GuardedConnector extends ServerConnector {
         loggedIn.incrementAndGet();
     }
 
-    /** Idle connections get half of the places at most, so they cannot keep a request out. */
+    /** Idle connections get at most half of the slots, so that they cannot lock out a request. */
     boolean hasRoomForIdle() {
         return loggedIn.get() <= limits.connections() / 2;
     }

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Compresses a body part by part. The JDK's cleaner frees the compressor of a body that is not sent to its end. */
+/** Compresses a body part by part. If the body is abandoned, the JDK's cleaner frees the compressor. */
 final class GzipParts implements BodyParts {
     private static final int COMPRESSOR_BYTES = 256 << 10;
 

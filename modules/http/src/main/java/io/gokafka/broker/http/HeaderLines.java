@@ -6,17 +6,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.util.BufferUtil;
 
 /**
- * Bounds the headers and trailers that Jetty's parser holds for a connection. Jetty bounds only their bytes, and a header of four bytes
- * takes a hundred in the heap.
+ * Limits the number of headers and trailers that Jetty's parser holds for a connection. Jetty limits only their total size, but a four-byte
+ * header takes a hundred bytes of heap.
  *
- * <p>This class counts the line ends that were read and not yet handed on in a head or a body. Jetty reads only when it has parsed all
- * earlier bytes, so at each read the count is that of the lines in the parser. Safe for use by several threads.
+ * <p>This counts the line endings that have been read but not yet delivered in a head or body. Jetty reads only after parsing all earlier
+ * bytes, so at each read the count equals the lines in the parser. Thread-safe.
  */
 final class HeaderLines {
-    /** Twice the limit: a request just beyond the limit is refused after its head has been read whole. */
+    /** Twice the limit, so that a request that is slightly over is rejected only after its whole head has been read. */
     private static final int MAX_LINES = 2 * HttpLimits.MAX_HEADERS;
 
-    /** Reads into a buffer, as Jetty's {@code EndPoint.fill}. */
+    /** Reads into a buffer, like Jetty's {@code EndPoint.fill}. */
     interface Source {
         int fill(ByteBuffer buffer) throws IOException;
     }
@@ -24,7 +24,7 @@ final class HeaderLines {
     private final AtomicInteger held = new AtomicInteger();
     private volatile boolean isExceeded;
 
-    /** Reads plain text. When the parser holds too many lines, it gets a NUL, which makes Jetty refuse the request. */
+    /** Reads plaintext. If the parser holds too many lines, it is fed a NUL, which makes Jetty reject the request. */
     int fill(ByteBuffer buffer, Source source) throws IOException {
         if (held.updateAndGet(count -> Math.max(0, count)) > MAX_LINES) {
             boolean wasExceeded = isExceeded;
@@ -38,12 +38,12 @@ final class HeaderLines {
         return count;
     }
 
-    /** Notes a complete head, or the end of a body with its trailers. Either has two lines beside its fields. */
+    /** Records a complete head, or the end of a body with its trailers. Each has two lines besides its fields. */
     void handedOn(int fields) {
         held.addAndGet(-fields - 2);
     }
 
-    /** Notes a part of a body, which may have come between the two lines of a chunk. */
+    /** Records a piece of the body, which may have been framed by the two lines of a chunk. */
     void handedOn(ByteBuffer content) {
         handedOn(lineEnds(content));
     }

@@ -13,28 +13,27 @@ import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * An answer.
+ * An HTTP response.
  *
- * @param status as 404
+ * @param status the status code, such as 404
  * @param type the content type
- * @param body the content
- * @param headers further headers, by name
- * @param rest what follows {@code body}; such an answer is sent once, and without a length
+ * @param headers additional headers, by name
+ * @param rest the streamed content that follows {@code body}; such a response has no length and can be sent only once
  */
 public record HttpAnswer(int status, String type, byte[] body, Map<String, String> headers, Optional<BodyParts> rest) {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json; charset=utf-8";
     private static final int WORTH_COMPRESSING = 4 << 10;
 
-    /** The status of an answer that has what was asked for. */
+    /** The status of a successful response. */
     public static final int OK = 200;
 
-    /** An answer whose whole body is known. */
+    /** A response whose whole body is in memory. */
     public HttpAnswer(int status, String type, byte[] body, Map<String, String> headers) {
         this(status, type, body, headers, Optional.empty());
     }
 
-    /** Text of any type. */
+    /** A text response with the given content type. */
     public static HttpAnswer of(int status, String type, String text) {
         return new HttpAnswer(status, type, text.getBytes(UTF_8), Map.of());
     }
@@ -48,17 +47,17 @@ public record HttpAnswer(int status, String type, byte[] body, Map<String, Strin
         return of(status, JSON, document);
     }
 
-    /** What went wrong, on one line. */
+    /** An error with a one-line message. */
     public static HttpAnswer error(int status, String message) {
         return of(status, TEXT, message + "\n");
     }
 
-    /** For another method where only reading is possible. */
+    /** The response to a write method on a read-only route. */
     public static HttpAnswer onlyGet() {
         return error(405, "only GET and HEAD are allowed").with("Allow", "GET, HEAD");
     }
 
-    /** The status that goes with an error of the broker. */
+    /** The HTTP status for a broker error. */
     public static int statusOf(ErrorCode code) {
         return switch (code) {
             case UNAUTHENTICATED, SESSION_ENDED -> 401;
@@ -76,14 +75,14 @@ public record HttpAnswer(int status, String type, byte[] body, Map<String, Strin
         };
     }
 
-    /** With one more header. */
+    /** A copy with an additional header. */
     public HttpAnswer with(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(name, value);
         return new HttpAnswer(status, type, body, more, rest);
     }
 
-    /** Compressed, if the client takes that and it is worth it. Waits for a platform thread. */
+    /** Compresses the response if the client accepts that and it is worthwhile. Waits for a platform thread. */
     public HttpAnswer compressedFor(HttpRequest request) {
         return body.length >= WORTH_COMPRESSING
                         && request.header("accept-encoding").contains("gzip")

@@ -11,14 +11,14 @@ import io.gokafka.api.security.Session;
 import java.util.Optional;
 
 /**
- * Tells who has sent a request: by its {@code Authorization} header, else by its certificate. Both count over HTTPS only. Each request logs
- * in anew, so an open connection gives no right that a new one would lack.
+ * Authenticates a request by its {@code Authorization} header, or else by its certificate, in both cases only over HTTPS. Every request is
+ * authenticated afresh, so an open connection has no permission that a new one would lack.
  */
 public record HttpLogin(Security security) {
-    /** The client id of requests that came over HTTP. */
+    /** The client ID of HTTP requests. */
     public static final String CLIENT_ID = "http";
 
-    /** The client of a request; throws {@link RequestException} as {@link Logins} do, and when a login is required and missing. */
+    /** The caller of a request. Throws {@link RequestException} if {@link Logins} rejects it, or if a required login is missing. */
     public RequestContext client(HttpRequest request) throws InterruptedException {
         Optional<Session> session = session(request);
         if (session.isEmpty() && security.isRequired()) {
@@ -31,7 +31,7 @@ public record HttpLogin(Security security) {
         return clientOf(request, session.orElse(Session.ANONYMOUS));
     }
 
-    /** The client of a request that has shown a session; throws {@link RequestException} when the session has ended. */
+    /** The caller of a request that presented a session. Throws {@link RequestException} if the session has ended. */
     public static RequestContext clientOf(HttpRequest request, Session session) throws InterruptedException {
         session.ended().ifPresent(why -> {
             throw new RequestException(ErrorCode.SESSION_ENDED, "the session has ended: " + why);
@@ -40,7 +40,7 @@ public record HttpLogin(Security security) {
         return new RequestContext(CLIENT_ID, request.peer().remote()).with(session);
     }
 
-    /** As {@link #client}, for a client that must have the right to describe the cluster. */
+    /** Like {@link #client}, but the caller must have permission to describe the cluster. */
     public RequestContext observer(HttpRequest request) throws InterruptedException {
         RequestContext client = client(request);
         security.rights()
@@ -51,7 +51,7 @@ public record HttpLogin(Security security) {
         return client;
     }
 
-    /** Whether a client has no login. */
+    /** Whether the caller is unauthenticated. */
     public static boolean isAnonymous(RequestContext client) {
         return client.session().equals(Session.ANONYMOUS);
     }
@@ -69,8 +69,8 @@ public record HttpLogin(Security security) {
     }
 
     /**
-     * Adds the challenge to an answer of 401: clients such as wget send their password only after it. A password is asked for only over
-     * TLS. The console has its own form, and marks its requests so that the browser opens no dialog.
+     * Adds the challenge to a 401 response, because clients such as wget send their password only after one. Passwords are requested only
+     * over TLS. The console has its own login form, and marks its requests so that the browser shows no dialog.
      */
     public static HttpAnswer withChallenge(HttpAnswer answer, HttpRequest request) {
         return answer.status() == 401

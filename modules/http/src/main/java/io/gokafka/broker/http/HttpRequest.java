@@ -18,13 +18,13 @@ import javax.net.ssl.SSLSession;
 /**
  * A request as a route sees it.
  *
- * @param method as {@code GET}
- * @param path without the query, and not decoded
- * @param query what stands behind the question mark, not decoded; may be empty
+ * @param method such as {@code GET}
+ * @param path the raw path, without the query
+ * @param query the raw query, which may be empty
  * @param isHttp10 whether the client speaks HTTP/1.0, which no browser does
- * @param headers by their names in lower case; of a repeated header, the first
- * @param body waits for the body, of up to 2 MiB. Ask once, after the login. Throws {@link RequestException}
- * @param peer who sent the request
+ * @param headers keyed by lowercase name; the first value of a repeated header
+ * @param body blocks until the body, of up to 2 MiB, has arrived. Call it once, after the login. Throws {@link RequestException}
+ * @param peer the sender
  */
 public record HttpRequest(
         String method,
@@ -39,35 +39,35 @@ public record HttpRequest(
         /** Its address, as {@code host:port}. */
         String remote();
 
-        /** Empty when the connection is plain. */
+        /** Empty for a plaintext connection. */
         Optional<SSLSession> tls();
 
         /**
-         * Tells the server who has sent the current request. The pre-authentication limits are lifted, and the connection takes one of that user's slots.
-         * A user without any right waits here for a turn.
+         * Tells the server who sent the current request. This lifts the pre-authentication limits and takes one of the user's connection
+         * slots. A user without any permissions is throttled here.
          *
-         * @throws RequestException {@code OVERLOADED} when the port has no place for the user
+         * @throws RequestException {@code OVERLOADED} if the port has no slot for the user
          */
         void loggedIn(Session session) throws InterruptedException;
 
         /**
-         * Runs CPU work on a platform thread, in turns with other users, and waits for the result. The work must not wait. What the work
-         * throws is thrown here.
+         * Runs non-blocking CPU work on a platform thread, sharing it fairly with other users, and returns its result or rethrows its
+         * exception.
          */
         <T> T compute(Supplier<T> work);
     }
 
-    /** Whether the request only reads. */
+    /** Whether the method is GET or HEAD. */
     public boolean isGet() {
         return method.equals("GET") || method.equals("HEAD");
     }
 
-    /** The value of a header, whose name is given in lower case; empty text when there is none. */
+    /** The value of a header, given its lowercase name; empty if it is absent. */
     public String header(String name) {
         return headers.getOrDefault(name, "");
     }
 
-    /** Parses the query, in linear time. The values are decoded. Of a repeated name the first counts; a name without a value is left out. */
+    /** Parses the query in linear time and decodes the values. The first of repeated names wins, and names without a value are skipped. */
     public Map<String, String> parameters() {
         Map<String, String> all = new HashMap<>();
         for (String pair : query.split("&")) {
@@ -81,7 +81,7 @@ public record HttpRequest(
         return all;
     }
 
-    /** All values of a parameter that may be repeated, decoded and in their order. */
+    /** All decoded values of a repeatable parameter, in order. */
     public List<String> parameterValues(String name) {
         return Arrays.stream(query.split("&"))
                 .filter(pair -> pair.startsWith(name + "="))
@@ -89,12 +89,12 @@ public record HttpRequest(
                 .toList();
     }
 
-    /** The parts of the path between its slashes, decoded. */
+    /** The decoded segments of the path. */
     public List<String> segments() {
         return Arrays.stream(path.split("/")).skip(1).map(HttpRequest::decoded).toList();
     }
 
-    /** A percent sign that begins no escape stands for itself, which the JDK's decoder refuses. */
+    /** Treats a percent sign that starts no escape as a literal, whereas the JDK's decoder would reject it. */
     private static String decoded(String text) {
         if (text.indexOf('%') < 0) {
             return text;
@@ -115,7 +115,7 @@ public record HttpRequest(
         return plain.toString(UTF_8);
     }
 
-    /** Without the headers, which may have a password. */
+    /** Omits the headers, which may contain a password. */
     @Override
     public String toString() {
         return Printable.text(method) + " " + Printable.text(path);

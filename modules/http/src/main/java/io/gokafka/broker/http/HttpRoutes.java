@@ -6,15 +6,15 @@ import java.util.Optional;
 /**
  * A feature's pages on the HTTP port.
  *
- * <p>Threading: called by several virtual threads at a time; may wait.
+ * <p><b>Threading.</b> Called concurrently on virtual threads, and may block.
  */
 @FunctionalInterface
 public interface HttpRoutes {
     /**
-     * Answers a request. The routes check the client's login and rights themselves.
+     * Handles a request. The routes must authenticate and authorize the caller themselves.
      *
-     * @return empty when the path is not one of these routes
-     * @throws RequestException when the request is refused
+     * @return empty if the path is not one of these routes
+     * @throws RequestException if the request is rejected
      */
     Optional<HttpAnswer> answer(HttpRequest request) throws InterruptedException;
 }

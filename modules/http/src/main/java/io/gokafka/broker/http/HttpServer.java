@@ -5,26 +5,26 @@ import io.gokafka.api.config.ConfigException;
 import io.gokafka.api.security.Security;
 
 /**
- * The server at {@code http-addr}, or at a feature's own port: HTTP/1.1 with keep-alive and chunked bodies, plain and over TLS on one port.
+ * The server on {@code http-addr} or on a feature's own port. It speaks HTTP/1.1 with keep-alive and chunked bodies, and serves plaintext
+ * and TLS on the same port.
  *
- * <p><b>Lifecycle.</b> From {@link #start} to {@link #close}. <b>Threading.</b> Safe for use by several threads. <b>Limits.</b> See
- * {@link HttpLimits}.
+ * <p><b>Lifecycle.</b> From {@link #start} to {@link #close}. <b>Threading.</b> Thread-safe. <b>Limits.</b> See {@link HttpLimits}.
  */
 public interface HttpServer extends AutoCloseable {
     /**
-     * Binds the address and begins to serve.
+     * Binds the address and starts serving.
      *
-     * @param address where to listen; port 0 for any free one
-     * @throws ConfigException when the address cannot be bound; the message tells the operator what to do
+     * @param address the bind address; port 0 picks a free port
+     * @throws ConfigException if the address cannot be bound; the message tells the operator what to do
      */
     static HttpServer start(HostPort address, HttpHandler handler, Security security) {
         return JettyServer.listen(address, handler, security);
     }
 
-    /** Where the server listens. The port is the real one, also when 0 was asked for. */
+    /** The bound address, with the actual port even if 0 was requested. */
     HostPort boundAddress();
 
-    /** Releases the address and ends requests in progress. Idempotent. */
+    /** Releases the address and aborts requests in progress. Idempotent. */
     @Override
     void close();
 }

@@ -7,7 +7,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
-/** Answers what Jetty itself refuses: in plain text that names the limit, and without anything that the client has sent. */
+/** Responds to requests that Jetty itself rejects, in plain text that names the limit and echoes nothing from the client. */
 record JettyErrorHandler(HttpHandler handler) implements Request.Handler {
     private static final String NO_HTTP =
             "not an HTTP/1.1 request; this port serves /health/live, /health/ready and /cluster over HTTP";
@@ -27,7 +27,7 @@ record JettyErrorHandler(HttpHandler handler) implements Request.Handler {
             return largeHead();
         }
         if ("No Host".equals(request.getAttribute(ErrorHandler.ERROR_MESSAGE))) {
-            // Probes that were written by hand often lack the header.
+            // Handwritten probes often lack the header.
             Optional<HttpAnswer> health = handler.answerAtOnce(Exchange.requestOf(request, () -> new byte[0]));
             return health.orElseGet(() -> HttpAnswer.error(400, "HTTP/1.1 requests must include a Host header"));
         }

@@ -23,14 +23,14 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 
-/** Sets Jetty up. Jetty's own threads accept, parse the heads of requests and answer health probes. They never wait for a client. */
+/** Configures Jetty. Its own threads accept connections, parse request heads and handle health probes, and never wait for a client. */
 final class JettyServer implements HttpServer {
     private static final System.Logger LOG = System.getLogger(JettyServer.class.getName());
 
-    /** One thread accepts, one selects, and two work. */
+    /** One acceptor, one selector and two workers. */
     private static final int THREADS = 4;
 
-    /** The kernel drops connections beyond the backlog, and their clients try again only after a second. */
+    /** The kernel drops connections beyond the backlog, and their clients retry only after a second. */
     private static final int BACKLOG = 4096;
 
     private static final int POOLED_BYTES = 1 << 20;
@@ -110,11 +110,11 @@ final class JettyServer implements HttpServer {
         http.setSendServerVersion(false);
         http.setSendDateHeader(false);
         http.setRequestHeaderSize(HttpLimits.MAX_HEAD_BYTES);
-        http.setHeaderCacheSize(0); // a cache for each connection
+        http.setHeaderCacheSize(0); // the cache would be per connection
         // No path names a file. Each segment is decoded alone, and the name of a group may have any character except
         // NUL, which Jetty rejects.
         http.setUriCompliance(UriCompliance.UNSAFE);
-        // KnownHosts judges the header Host, and tells what to do.
+        // KnownHosts validates the Host header, with a more helpful error.
         http.setHttpCompliance(HttpCompliance.RFC7230.with(
                 "gokafka",
                 HttpCompliance.Violation.UNSAFE_HOST_HEADER,

@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the JSON object that a client has sent. Time and memory are linear in its size. */
+/** Parses a client's JSON object, in linear time and memory. */
 public final class JsonBody {
     static final int MAX_DEPTH = 32;
     static final int MAX_VALUES = Math.min(250_000, HeapScale.HEAP.scale(600_000));
 
-    /** The JDK's immutable maps take quadratic time for names whose hash codes are equal. */
+    /** The JDK's immutable maps take quadratic time if hash codes collide. */
     static final int MAX_FIELDS = 1000;
 
-    /** Gson gives up on a longer number. */
+    /** Gson rejects longer numbers. */
     static final int MAX_NUMBER_LENGTH = 1023;
 
     private static final String NO_OBJECT = "the request body is not a JSON object";
@@ -40,10 +40,10 @@ public final class JsonBody {
     }
 
     /**
-     * Parses a body in UTF-8. A blank body is an empty object. So is {@code []}, which PHP writes for one.
+     * Parses a UTF-8 body. A blank body is an empty object, and so is {@code []}, which is how PHP encodes one.
      *
-     * @return the fields. A value is a map, a list, a string, a {@code Long}, a {@code Double}, a {@code Boolean} or null
-     * @throws RequestException {@code INVALID_REQUEST} when the body is no JSON object, or is beyond a limit, which the message names
+     * @return the fields. Each value is a map, a list, a string, a {@code Long}, a {@code Double}, a {@code Boolean} or null
+     * @throws RequestException {@code INVALID_REQUEST} if the body is not a JSON object or exceeds a limit, which the message names
      */
     public static Map<String, @Nullable Object> parse(byte[] body) {
         String text = new String(body, UTF_8);

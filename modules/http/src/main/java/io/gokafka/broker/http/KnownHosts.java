@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The names under which the broker answers without a login. Any web page can point its own name at the broker's address, and then read
- * the answers (DNS rebinding). The browser still sends that name in the header {@code Host}. Immutable.
+ * The host names under which the broker serves unauthenticated requests. This prevents DNS rebinding, in which a web page points its own
+ * name at the broker's address to read the responses, because the browser still sends that name in the {@code Host} header. Immutable.
  */
 public final class KnownHosts {
     private static final Pattern PORT = Pattern.compile(":\\d{1,5}$");
@@ -24,7 +24,7 @@ public final class KnownHosts {
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final boolean isOnLoopback;
 
-    /** These names, {@code localhost} and all IP addresses. {@code isOnLoopback} tells where the port listens. */
+    /** Accepts these names, {@code localhost} and any IP address. {@code isOnLoopback} is whether the port is bound to loopback. */
     KnownHosts(Collection<String> names, boolean isOnLoopback) {
         this.isOnLoopback = isOnLoopback;
         this.names.add("localhost");
@@ -36,7 +36,7 @@ public final class KnownHosts {
         return of(settings, BrokerConfig.from(settings).listeners().http());
     }
 
-    /** The same for a port at another address. */
+    /** The known hosts of a port with a different address. */
     public static KnownHosts of(Settings settings, HostPort address) {
         BrokerConfig.Listeners listeners = BrokerConfig.from(settings).listeners();
         KnownHosts hosts = new KnownHosts(
@@ -50,8 +50,8 @@ public final class KnownHosts {
     }
 
     /**
-     * Whether a request without a login may use the status, the metrics and the schema registry. Monitors and serializers on other machines
-     * come under any name that leads to the port, so off loopback only browsers need a known name.
+     * Whether an unauthenticated request may access the status, metrics and schema registry. Monitoring systems and serializers on other
+     * machines use whatever name resolves to the port, so unless it is bound to loopback, only browsers need a known name.
      */
     public boolean admits(HttpRequest request) {
         return isKnown(request) || !(isOnLoopback || isFromBrowser(request));
@@ -71,7 +71,7 @@ public final class KnownHosts {
                 || (headers.contains("accept-language") && !headers.contains("sec-fetch-mode"));
     }
 
-    /** Whether a request names the broker by a known name, by an address, or not at all. */
+    /** Whether the {@code Host} header is a known name, an IP address or absent. */
     private boolean isKnown(HttpRequest request) {
         String host = host(request);
         return names.contains(host) || ADDRESS.matcher(host).matches();

@@ -2,28 +2,28 @@ package io.gokafka.broker.http;
 
 import java.util.List;
 
-/** Whether a broker serves requests. */
+/** Whether a broker is ready to serve requests. */
 public sealed interface Readiness {
     /**
-     * It does.
+     * The broker is ready.
      *
-     * @param remarks what does not work all the same, for people, each on one line
+     * @param remarks one human-readable line for each thing that nevertheless does not work
      */
     record Ready(List<String> remarks) implements Readiness {
         public Ready {
             remarks = List.copyOf(remarks);
         }
 
-        /** Everything works. */
+        /** Ready, with no remarks. */
         public Ready() {
             this(List.of());
         }
     }
 
     /**
-     * It does not, yet or any more.
+     * The broker is not ready.
      *
-     * @param reason for people, on one line
+     * @param reason one human-readable line
      */
     record NotReady(String reason) implements Readiness {}
 }

@@ -14,7 +14,7 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.BufferUtil;
 
-/** The body of one request, with a length or in chunks. For one virtual thread, which only waits: decoding runs on platform threads. */
+/** A request body, with a fixed length or chunked. Used by one virtual thread, which only waits while platform threads decode. */
 final class RequestBody {
     private final Request request;
     private final ClientConnection client;
@@ -32,12 +32,12 @@ final class RequestBody {
         isRead = request.getLength() <= 0 && !request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING);
     }
 
-    /** Whether nothing is left to read. */
+    /** Whether the whole body has been read. */
     boolean isRead() {
         return isRead;
     }
 
-    /** Waits for the whole body. Throws {@link RequestException} when it is too large, too slow or malformed. */
+    /** Blocks until the whole body has arrived. Throws {@link RequestException} if it is too large, too slow or malformed. */
     byte[] read() {
         checkSize(request.getLength());
         ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -70,20 +70,20 @@ final class RequestBody {
         }
     }
 
-    /** Gives the body's memory back. */
+    /** Releases the body's memory. */
     void release() {
         share.ifPresent(UserShares.Share::close);
         share = Optional.empty();
     }
 
-    /** Throws a small body away that nobody has asked for, so that the connection can be used again. */
+    /** Discards a small unread body, so that the connection can be reused. */
     void skipIfSmall() {
         if (request.getLength() >= 0 && request.getLength() <= HttpLimits.SMALL_BYTES) {
             drain();
         }
     }
 
-    /** Throws the rest away. A connection that is closed with unread bytes may take the answer with it. */
+    /** Discards the rest of the body, because closing a connection with unread data can cause the response to be lost. */
     void drain() {
         boolean waitsForContinue = !isBegun && request.getHeaders().contains(HttpHeader.EXPECT);
         if (isBroken || waitsForContinue) {
@@ -92,7 +92,7 @@ final class RequestBody {
         try {
             readAll(_ -> checkSize(count - HttpLimits.MAX_DRAINED_BYTES));
         } catch (RequestException _) {
-            isBroken = true; // the connection is closed after the answer
+            isBroken = true; // the connection is closed after the response
         }
     }
 
@@ -114,7 +114,7 @@ final class RequestBody {
         }
     }
 
-    /** The result opens when there is more to read, or nothing more. */
+    /** The returned latch opens when more data is available or the body has ended. */
     private CountDownLatch readAvailable(Consumer<ByteBuffer> taker) {
         for (Content.Chunk chunk = request.read(); chunk != null; chunk = request.read()) {
             take(chunk, taker);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Answers health probes and {@code /cluster}, and passes other paths to {@link StatusSource#page}. Safe for use by several threads. */
+/** Serves health probes and {@code /cluster}, and passes other paths to {@link StatusSource#page}. Thread-safe. */
 public final class StatusHandler implements HttpHandler {
     private static final String DEFAULT_TRANSPORT = "grpc";
     private static final int MAX_LISTED = 10;
@@ -20,7 +20,7 @@ public final class StatusHandler implements HttpHandler {
     private final Security security;
     private final KnownHosts hosts;
 
-    /** Makes it. */
+    /** Creates a handler for one broker. */
     public StatusHandler(StatusSource source, Security security, KnownHosts hosts) {
         this.security = security;
         this.source = source;
@@ -36,7 +36,7 @@ public final class StatusHandler implements HttpHandler {
         };
     }
 
-    /** A probe may come under any name. But remarks name topics, so they are only for who may see topics without a login. */
+    /** A probe may use any host name, but the remarks name topics, so they are shown only to callers who may see topics without a login. */
     private HttpAnswer ready(HttpRequest request) {
         return switch (source.readiness()) {
             case Readiness.Ready _ when security.isRequired() || !hosts.admits(request) -> HttpAnswer.ok("ok\n");
@@ -47,7 +47,7 @@ public final class StatusHandler implements HttpHandler {
         };
     }
 
-    /** The names of partitions follow the same rule as in {@link #ready}. */
+    /** Shows partition names under the same rule as {@link #ready}. */
     private HttpAnswer inSync(HttpRequest request) throws InterruptedException {
         String tolerated = request.parameters().get("tolerate");
         if (tolerated != null && !tolerated.equals("full-majority")) {
@@ -83,7 +83,7 @@ public final class StatusHandler implements HttpHandler {
                         HttpAnswer.error(404, "not found; try /, /metrics, /health/live, /health/ready or /cluster"));
     }
 
-    /** Commands and the previous release's brokers ask in HTTP/1.0, under whatever name they were given. They get no topics. */
+    /** The CLI and the previous release's brokers use HTTP/1.0 with whatever host name they were given. They get no topics. */
     private HttpAnswer cluster(HttpRequest request) throws InterruptedException {
         RequestContext client = new HttpLogin(security).observer(request);
         boolean isUnknown = HttpLogin.isAnonymous(client) && !hosts.admits(request);
@@ -109,7 +109,7 @@ public final class StatusHandler implements HttpHandler {
                 : HttpAnswer.json(HttpAnswer.OK, ClusterDocument.json(cluster));
     }
 
-    /** A broker that knows no members names itself, so that brokers can found a cluster by their HTTP addresses. */
+    /** A broker that knows of no members lists itself, so that brokers can form a cluster through their HTTP addresses. */
     private ClusterView withSelf(ClusterView cluster) {
         return cluster.brokers().isEmpty()
                 ? new ClusterView(

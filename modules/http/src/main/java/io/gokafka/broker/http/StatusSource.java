@@ -6,39 +6,39 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the status server tells of its broker.
+ * The broker state that the HTTP port reports.
  *
- * <p><b>Threading.</b> Called by several threads at a time, from the start of the server to its close. A method must not wait
- * unless it says so, because a probe that gets no response in time restarts the broker.
+ * <p><b>Threading.</b> Called concurrently for as long as the server runs. Methods must not block unless they say so, because a probe that
+ * times out gets the broker restarted.
  */
 public interface StatusSource {
     /** Whether the broker serves requests. */
     Readiness readiness();
 
     /**
-     * One line for each replica of this broker that is not in sync, with the reason. Only asked of a broker that is ready. Waits up to a few
-     * seconds, because an empty list must have been confirmed by the other brokers during this call.
+     * One line, with the reason, for each of this broker's replicas that is out of sync. Called only on a ready broker. Blocks for up to a
+     * few seconds, because the other brokers must confirm an empty list during this call.
      *
-     * @param toleratesFullMajority whether to ignore a full disk while each partition of this broker has too many full disks to accept
-     *     records. A restart of another broker then stops no producer of those partitions
-     * @throws RequestException {@code UNAVAILABLE} if there is no confirmation in time
+     * @param toleratesFullMajority whether to ignore a full disk if every partition on this broker already has too many full disks to
+     *     accept records, in which case restarting another broker cannot interrupt their producers
+     * @throws RequestException {@code UNAVAILABLE} if the confirmation times out
      */
     default List<String> replicasNotInSync(boolean toleratesFullMajority) throws InterruptedException {
         return List.of();
     }
 
-    /** The cluster as this broker knows it. */
+    /** This broker's view of the cluster. */
     ClusterView cluster();
 
-    /** This broker with its addresses, once it listens on all of them. */
+    /** This broker and its addresses, once all its listeners are up. */
     default Optional<BrokerInfo> self() {
         return Optional.empty();
     }
 
     /**
-     * Answers any other path; empty when there is nothing. It may wait.
+     * Handles any other path; empty if there is no such page. May block.
      *
-     * @throws RequestException when the request is refused
+     * @throws RequestException if the request is rejected
      */
     default Optional<HttpAnswer> page(HttpRequest request) throws InterruptedException {
         return Optional.empty();

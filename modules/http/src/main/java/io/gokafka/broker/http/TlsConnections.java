@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
 
 /**
- * Recognizes TLS by its first byte, and puts HTTP on top of it. Jetty computes a handshake on the thread that reads. So the port's threads
- * for handshakes do the reading until the handshake is complete, and Jetty's threads stay free for probes.
+ * Detects TLS by the first byte and layers HTTP on top of it. Jetty performs a handshake on the reading thread, so the port's handshake
+ * threads do the reading until it completes, which keeps Jetty's threads free for probes.
  */
 final class TlsConnections extends AbstractConnectionFactory implements ConnectionFactory.Detecting {
     private final Tls tls;
@@ -52,7 +52,7 @@ final class TlsConnections extends AbstractConnectionFactory implements Connecti
         return connection;
     }
 
-    /** Follows one handshake, and chooses the threads for its connection. */
+    /** Tracks one handshake and chooses the threads for its connection. */
     private final class Handshake implements SslHandshakeListener, Executor {
         private final ClientConnection client;
         private final Executor afterwards;
@@ -110,7 +110,7 @@ final class TlsConnections extends AbstractConnectionFactory implements Connecti
             return new SslEndPoint() {
                 @Override
                 public int fill(ByteBuffer buffer) throws IOException {
-                    // Jetty also fills an empty buffer, to go on with a handshake while it writes.
+                    // Jetty also fills an empty buffer, to advance a handshake while it is writing.
                     return buffer.capacity() == 0
                             ? super.fill(buffer)
                             : handshake.client.lines().fill(buffer, super::fill);

@@ -8,14 +8,13 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A bounded amount of memory that the requests of all users share. One user gets half of it at most, so one user cannot
- * keep the others out. There are two exceptions. A user that holds nothing may take any amount. Clients without a login are not told
- * apart, so they may take all.
+ * A memory budget shared by the requests of all users. Each user gets at most half, so that nobody can lock the others out. There are two
+ * exceptions: a user who holds nothing may take any amount, and unauthenticated clients, who cannot be told apart, may take all of it.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class UserShares {
-    /** What one request holds. Close it once. */
+    /** One request's reservation. Close it exactly once. */
     interface Share extends AutoCloseable {
         @Override
         void close();
@@ -28,19 +27,19 @@ final class UserShares {
     private final Optional<MemoryBudget> memory;
     private long taken;
 
-    /** Makes one of which nothing is taken. */
+    /** Creates a budget of {@code total} bytes. */
     UserShares(long total) {
         this.total = total;
         this.memory = Optional.empty();
     }
 
-    /** Shares the bytes of a budget, by {@link #takeAtOnce}. */
+    /** Shares an existing budget through {@link #takeAtOnce}. */
     UserShares(MemoryBudget memory) {
         this.total = memory.limit();
         this.memory = Optional.of(memory);
     }
 
-    /** Takes an amount, or the total if that is less. Empty when there is no room. */
+    /** Reserves an amount, capped at the total. Empty if there is no room. */
     Optional<Share> takeAtOnce(String user, long wanted) {
         long amount = Math.min(wanted, total);
         if (amount == 0) {

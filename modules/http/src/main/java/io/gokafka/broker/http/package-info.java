@@ -1,4 +1,6 @@
-/** The HTTP port: the server, which is Jetty behind {@code HttpServer} and {@code HttpHandler}, with logins, JSON, health and {@code /cluster}. */
+/**
+ * The HTTP port: Jetty behind {@code HttpServer} and {@code HttpHandler}, plus authentication, JSON, health probes and {@code /cluster}.
+ */
 @NullMarked
 package io.gokafka.broker.http;
 

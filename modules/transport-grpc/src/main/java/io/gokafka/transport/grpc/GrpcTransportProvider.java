@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The native API's server: {@code transports=grpc}. */
 public final class GrpcTransportProvider implements TransportProvider {
-    /** The name of both ends, and of the endpoint in a broker's description. */
+    /** The name of the server and client plugins, and of the endpoint in a broker's metadata. */
     static final String NAME = "grpc";
 
     @Override
@@ -20,7 +20,7 @@ public final class GrpcTransportProvider implements TransportProvider {
         return NAME;
     }
 
-    /** Those of the client's end are among them: a broker is a client of the others. */
+    /** Includes the client settings, because a broker is a client of its peers. */
     @Override
     public List<ConfigKey<?>> settings() {
         return Stream.concat(ServerSettings.KEYS.stream(), ClientSettings.KEYS.stream())

@@ -1,4 +1,4 @@
-/** The entry points of the plugin: the providers of both ends. */
+/** The plugin's entry points: the server and client providers. */
 @NullMarked
 package io.gokafka.transport.grpc;
 

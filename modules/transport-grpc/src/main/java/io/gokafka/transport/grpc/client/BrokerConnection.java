@@ -11,7 +11,7 @@ import io.gokafka.api.request.Response;
 import io.gokafka.transport.grpc.codec.Mappings;
 import java.util.concurrent.CompletableFuture;
 
-/** One broker: a call for each request, but one stream for all that is to be appended. */
+/** The connection to one broker. Each request is a separate call, except that all produce requests share one stream. */
 final class BrokerConnection implements Requests, AutoCloseable {
     private final HostPort address;
     private final ClientSettings settings;
@@ -28,7 +28,7 @@ final class BrokerConnection implements Requests, AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the answer to a request is its result
+    @SuppressWarnings("unchecked") // a request's response has its result type
     public <R extends Response> CompletableFuture<R> submit(Request<R> request, RequestContext context) {
         try {
             return switch (request) {

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The channel to one address.
  *
- * <p>A gRPC channel that could not connect refuses calls for a second and more, and longer each time. Here the next call gets a new
- * channel instead, which tries at once: callers have a backoff of their own, and a broker that is back is to be used at once.
+ * <p>After failing to connect, a gRPC channel rejects calls for a second or more, backing off further each time. Here the next call gets a
+ * new channel that connects immediately, because callers have their own backoff and should reach a restarted broker at once.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class ChannelSlot {
-    /** Calls within this time of a failed attempt fail with it, so that many callers do not make many attempts. */
+    /** Calls within this time of a failed attempt fail with it, so that many callers do not cause a storm of attempts. */
     private static final long MIN_NANOS_BETWEEN_ATTEMPTS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** A silent peer is asked whether it is there while calls wait for it; the least that gRPC allows. */
+    /** How often a silent peer is pinged while calls are waiting for it. This is gRPC's minimum. */
     private static final int KEEPALIVE_SECONDS = 10;
 
     private static final int KEEPALIVE_TIMEOUT_SECONDS = 5;
@@ -40,7 +40,7 @@ final class ChannelSlot {
         this.threads = threads;
     }
 
-    /** A channel that is connected, or connects with the next call. */
+    /** A channel that is connected, or will connect on the next call. */
     synchronized ManagedChannel current() {
         if (threads.isClosing()) {
             throw new RequestException(ErrorCode.UNAVAILABLE, "the client is closed");
@@ -67,8 +67,8 @@ final class ChannelSlot {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port());
         settings.security()
                 .ifPresentOrElse(security -> SecureChannels.secure(builder, security), builder::usePlaintext);
-        return builder.disableRetry() // policy: the caller's
-                .proxyDetector(_ -> null) // brokers are told apart by address: a web proxy must not come between
+        return builder.disableRetry() // the caller decides about retries
+                .proxyDetector(_ -> null) // brokers are identified by address, so bypass any web proxy
                 .eventLoopGroup(threads.sockets())
                 .channelType(NioSocketChannel.class)
                 .executor(threads.answers())
@@ -82,7 +82,7 @@ final class ChannelSlot {
                 .build();
     }
 
-    /** Ends all calls. */
+    /** Cancels all calls. */
     void close() {
         ManagedChannel last;
         synchronized (this) {

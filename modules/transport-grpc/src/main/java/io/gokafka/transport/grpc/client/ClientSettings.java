@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of the client's end.
+ * The client's settings.
  *
- * @param connectTimeout for a connection to be made
- * @param requestTimeout for an answer, beside the time that a request itself allows the broker
- * @param maxResponseBytes largest answer that is read into memory
- * @param maxInFlightBytes what may be sent to one broker and not be answered
- * @param security TLS and the login; empty for plain connections
+ * @param connectTimeout the timeout for establishing a connection
+ * @param requestTimeout the timeout for a response, in addition to any wait that the request itself allows
+ * @param maxResponseBytes the largest response that is read into memory
+ * @param maxInFlightBytes the limit on unanswered requests to one broker
+ * @param security TLS and credentials; empty for plaintext connections
  */
 public record ClientSettings(
         Duration connectTimeout,
@@ -55,7 +55,7 @@ public record ClientSettings(
     public static final List<ConfigKey<?>> KEYS =
             List.of(CONNECT_TIMEOUT, REQUEST_TIMEOUT, MAX_RESPONSE, MAX_IN_FLIGHT);
 
-    /** Reads them. */
+    /** Reads the settings from a configuration. */
     public static ClientSettings of(Settings settings, Optional<ClientSecurity> security) {
         return new ClientSettings(
                 settings.get(CONNECT_TIMEOUT),

@@ -9,8 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a client: two daemons for sockets and time, made on first use, and virtual ones for answers. Closing leaves
- * none behind.
+ * A client's threads: two lazily started daemon threads for sockets and timers, and virtual threads for responses. Closing stops them all.
  */
 final class ClientThreads implements AutoCloseable {
     private static final int SOCKET_THREADS = 2;
@@ -31,14 +30,14 @@ final class ClientThreads implements AutoCloseable {
     }
 
     /**
-     * Platform threads for TLS handshakes, about one for each broker that is being connected to. gRPC also looks names up on them, which
-     * may block, so they cannot be shared with the handshakes of a listener.
+     * Platform threads for TLS handshakes, about one per connection attempt. gRPC also runs blocking DNS lookups on them, so they cannot be
+     * shared with a listener's handshakes.
      */
     ExecutorService handshakes() {
         return handshakes;
     }
 
-    /** No connections are made any more. */
+    /** Stops new connections from being made. */
     void beginClose() {
         closing = true;
     }

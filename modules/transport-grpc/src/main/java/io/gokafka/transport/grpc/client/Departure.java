@@ -4,7 +4,7 @@ import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
-/** Whether a call has reached a connection: if not, the broker has never heard of it. */
+/** Tracks whether a call has reached a connection. If not, the broker cannot have received it. */
 final class Departure extends ClientStreamTracer.Factory {
     private volatile boolean left;
 

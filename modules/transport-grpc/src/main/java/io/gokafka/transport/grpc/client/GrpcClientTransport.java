@@ -6,13 +6,13 @@ import io.gokafka.api.transport.ClientTransport;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Connections to brokers over gRPC, one an address. All share two threads for their sockets. */
+/** A pool of gRPC connections, one per broker address. They share two socket threads. */
 public final class GrpcClientTransport implements ClientTransport {
     private final ClientSettings settings;
     private final ClientThreads threads = new ClientThreads();
     private final Map<HostPort, BrokerConnection> connections = new ConcurrentHashMap<>();
 
-    /** Makes a pool; nothing is connected yet. */
+    /** Creates an empty pool. */
     public GrpcClientTransport(ClientSettings settings) {
         this.settings = settings;
         ClientLogs.install();

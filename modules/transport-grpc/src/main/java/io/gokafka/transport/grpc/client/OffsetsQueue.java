@@ -43,10 +43,10 @@ final class OffsetsQueue {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int underWay;
 
-    /** A request that is not answered yet. */
+    /** A pending request. */
     record Waiting(ListOffsets request, RequestContext context, CompletableFuture<ListOffsets.Result> answer) {}
 
-    /** A queue; {@code single} asks for one offset. */
+    /** {@code single} sends one unbatched request. */
     OffsetsQueue(
             String who,
             ClientSettings settings,
@@ -83,7 +83,8 @@ final class OffsetsQueue {
             ended();
         });
         CompletableFuture<ListOffsets.Result> call = asked;
-        var _ = one.answer().whenComplete((_, _) -> call.cancel(true)); // given up by the caller, or done anyway
+        var _ = one.answer()
+                .whenComplete((_, _) -> call.cancel(true)); // the caller canceled, or the call is already done
     }
 
     private static void settle(Waiting one, ListOffsets.@Nullable Result answer, @Nullable Throwable failure) {
@@ -94,7 +95,7 @@ final class OffsetsQueue {
         }
     }
 
-    /** One request less is under way: what waits takes its place. */
+    /** Called when a request completes, to send the queued ones in its place. */
     private void ended() {
         List<Waiting> next = new ArrayList<>();
         synchronized (this) {

@@ -8,7 +8,7 @@ import io.gokafka.transport.grpc.proto.ProduceRequest;
 import io.gokafka.transport.grpc.proto.ProduceStreamResponse;
 import java.util.concurrent.CompletableFuture;
 
-/** A request for a produce stream, until it is answered. */
+/** A produce request that is waiting for its response. */
 final class PendingProduce {
     private final ProduceRequest message;
     private final long expiresAt;

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be appended at one broker: bounded, so that {@link #submit} waits when too much is not yet answered, and sent
- * through one stream, which is opened again after it broke.
+ * The produce requests for one broker. They are sent over one stream, which is reopened after a failure, and {@link #submit} blocks while
+ * too much is in flight.
  *
- * <p>The stream carries the client id of the request that opened it: a process has one.
+ * <p>The stream carries the client ID of the request that opened it, since a process has only one.
  */
 final class ProduceQueue implements AutoCloseable {
     private final String who;
@@ -57,7 +57,7 @@ final class ProduceQueue implements AutoCloseable {
         }
     }
 
-    /** One thread at a time, so that a stream that breaks now is replaced once. */
+    /** Synchronized, so that a broken stream is replaced only once. */
     private synchronized void send(PendingProduce pending, RequestContext context) {
         ProduceStream open = stream;
         if (open == null || !open.offer(pending)) {

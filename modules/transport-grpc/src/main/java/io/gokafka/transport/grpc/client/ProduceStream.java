@@ -25,14 +25,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One produce stream, from its opening until it breaks.
+ * One produce stream, from when it opens until it breaks.
  *
- * <p>Nothing is handed to gRPC before the connection takes it: so it is known of each request whether it may have reached the
- * broker, which decides between "unavailable" and "indeterminate" when the stream breaks. State is guarded by this object's
- * lock; answers are completed without it.
+ * <p>Requests are handed to gRPC only when the connection is ready, so it is known whether each one may have reached the broker. When the
+ * stream breaks, that decides between {@code UNAVAILABLE} and {@code INDETERMINATE}. State is guarded by this object's lock, and responses
+ * are completed outside it.
  */
 final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
-    /** Until the broker has named its limit, nothing larger than this is sent: it would break the stream for all. */
+    /** Larger requests wait until the broker has announced its limit, because an oversized one would break the stream for all. */
     private static final int UNCHECKED_BYTES = 1 << 20;
 
     private static final long CHECK_EXPIRY_MILLIS = 500;
@@ -56,7 +56,7 @@ final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
                 channel.newCall(Methods.PRODUCE_STREAM, CallOptions.DEFAULT);
         ProduceStream stream = new ProduceStream(who, call);
         call.start(stream, Headers.of(context));
-        call.request(Integer.MAX_VALUE); // answers are small, and no more than requests
+        call.request(Integer.MAX_VALUE); // responses are small, and there is at most one per request
         stream.watch(threads.sockets()
                 .scheduleWithFixedDelay(
                         stream::expire, CHECK_EXPIRY_MILLIS, CHECK_EXPIRY_MILLIS, TimeUnit.MILLISECONDS));
@@ -70,7 +70,7 @@ final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
         }
     }
 
-    /** Sends a request after those before it; false when the stream is broken. */
+    /** Queues a request behind the earlier ones. Returns false if the stream is broken. */
     boolean offer(PendingProduce pending) {
         synchronized (this) {
             if (broken) {
@@ -95,14 +95,14 @@ final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
         send();
     }
 
-    /** Sends what the connection takes. */
+    /** Sends as much as the connection accepts. */
     private void send() {
         List<PendingProduce> tooLarge = new ArrayList<>();
         synchronized (this) {
             while (!unsent.isEmpty() && !broken && call.isReady()) {
                 int size = unsent.getFirst().message().getSerializedSize() + 32;
                 if (limit.isEmpty() && size > UNCHECKED_BYTES) {
-                    break; // the headers come soon
+                    break; // wait for the headers
                 }
                 PendingProduce next = unsent.removeFirst();
                 if (size > limit.orElse(UNCHECKED_BYTES)) {
@@ -135,10 +135,10 @@ final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
         if (pending != null) {
             pending.complete(response);
         }
-        call.request(1); // gRPC counts down what it was asked for, and a stream may live for years
+        call.request(1); // gRPC counts down the requested messages, and a stream may live for years
     }
 
-    /** A broker that does not even say that the time is up is no broker to wait for. */
+    /** Gives up on a broker that has not even reported a request's timeout. */
     private void expire() {
         List<PendingProduce> lost = new ArrayList<>();
         List<PendingProduce> never = new ArrayList<>();
@@ -167,23 +167,23 @@ final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
             }
         }
         Failure failure = Failures.detail(trailers).orElseGet(() -> Failures.guess(status, who));
-        boolean nothingDone =
-                Failures.detail(trailers).isPresent() // the broker stops, and has answered what it accepted
-                        || failure.code() == ErrorCode.UNSUPPORTED;
+        boolean nothingDone = Failures.detail(trailers)
+                        .isPresent() // the broker is stopping, and has responded to everything it accepted
+                || failure.code() == ErrorCode.UNSUPPORTED;
         Failure unknown =
                 Failure.of(ErrorCode.INDETERMINATE, failure.message() + "; the request may have been applied");
         lost.forEach(p -> p.fail(nothingDone ? failure : unknown));
         never.forEach(p -> p.fail(unreachable(failure)));
     }
 
-    /** What was never sent was not done, whatever the reason. */
+    /** A request that was never sent had no effect, whatever the failure. */
     private static Failure unreachable(Failure failure) {
         return failure.code() == ErrorCode.UNSUPPORTED || failure.code() == ErrorCode.UNAUTHENTICATED
                 ? failure
                 : Failure.of(ErrorCode.UNAVAILABLE, failure.message() + "; the request was not sent");
     }
 
-    /** Breaks it. */
+    /** Aborts the stream. */
     void cancel() {
         call.cancel("the client is closed", null);
     }

@@ -20,7 +20,7 @@ import io.netty.handler.ssl.JdkSslContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a channel TLS and a login. */
+/** Adds TLS and credentials to a channel. */
 final class SecureChannels {
     private static final ApplicationProtocolConfig HTTP_2 = new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,
@@ -36,7 +36,7 @@ final class SecureChannels {
         security.authorization().ifPresent(header -> builder.intercept(new Authorization(header)));
     }
 
-    /** Fails a call before it is sent. HTTP/2 would refuse a far too long header with words that help nobody. */
+    /** Fails a call before it is sent, because HTTP/2's own error for an oversized header is unhelpful. */
     private static final class RefusedCall<Q, A> extends ClientCall<Q, A> {
         private final Failure why;
 

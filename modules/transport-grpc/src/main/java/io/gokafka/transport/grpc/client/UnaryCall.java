@@ -22,12 +22,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its answer. gRPC's callbacks come one after the other.
+ * One request and its response. gRPC runs the callbacks sequentially.
  *
- * @param <T> the kind of request
- * @param <R> the answer
- * @param <Q> the request's message
- * @param <A> the answer's message
+ * @param <T> the request type
+ * @param <R> the response type
+ * @param <Q> the request message
+ * @param <A> the response message
  */
 final class UnaryCall<T extends Request<R>, R extends Response, Q extends Message, A extends Message>
         extends ClientCall.Listener<A> {
@@ -46,7 +46,7 @@ final class UnaryCall<T extends Request<R>, R extends Response, Q extends Messag
 
     CompletableFuture<R> start(Channel channel, RequestContext context, Duration defaultTimeout) {
         Duration timeout = mapping.timeout(request, defaultTimeout);
-        // Written first: gRPC throws on its own thread when the channel is replaced between a call's start and its
+        // Encode first, because gRPC throws on its own thread if the channel is replaced between a call's start and its
         // message.
         Q sent = mapping.write(request);
         ClientCall<Q, A> call = channel.newCall(
@@ -62,12 +62,12 @@ final class UnaryCall<T extends Request<R>, R extends Response, Q extends Messag
         try {
             call.start(this, Headers.of(context));
         } catch (RejectedExecutionException e) {
-            // The client was closed since the channel was asked for: gRPC has sent nothing, and finds no thread to say
-            // so on.
+            // The client was closed after we got the channel. gRPC has sent nothing, and has no thread left to report
+            // that on.
             answer.completeExceptionally(new RequestException(ErrorCode.UNAVAILABLE, "the client is closed"));
             return answer;
         }
-        call.request(2); // one more than there is, so that the end is not waited for
+        call.request(2); // one extra, so that the end of the call is delivered too
         call.sendMessage(sent);
         call.halfClose();
         return answer;

@@ -10,8 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a message into one array of its own, which the message's {@code bytes} fields then share. The generated marshaller
- * copies each of them once more, and a record batch is nearly all of its message.
+ * Reads a message into a dedicated array that its {@code bytes} fields then share. The generated marshaller would copy each field again,
+ * and a record batch makes up nearly all of its message.
  */
 final class AliasingMarshaller<M extends Message> implements PrototypeMarshaller<M> {
     private final PrototypeMarshaller<M> generated;
@@ -38,7 +38,7 @@ final class AliasingMarshaller<M extends Message> implements PrototypeMarshaller
 
     private static byte[] allBytes(InputStream stream) throws IOException {
         if (!(stream instanceof KnownLength)) {
-            return stream.readAllBytes(); // a compressed message; gRPC limits what it unfolds to
+            return stream.readAllBytes(); // a compressed message, whose decompressed size gRPC limits
         }
         byte[] bytes = new byte[stream.available()];
         stream.readNBytes(bytes, 0, bytes.length);

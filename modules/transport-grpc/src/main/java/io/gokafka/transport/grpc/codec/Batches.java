@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Record batches and records as fields of messages. */
+/** Converts batches and records to and from message fields. */
 public final class Batches {
     private Batches() {}
 
@@ -33,7 +33,7 @@ public final class Batches {
         return LogSlice.of(bytes.asReadOnlyByteBuffer());
     }
 
-    /** The one batch of a field, in memory that the broker may write to. */
+    /** The single batch in a field, in memory that the broker may modify. */
     static RecordBatch read(ByteString bytes) {
         ByteBuffer buffer = OwnedBytes.of(bytes);
         try {
@@ -48,7 +48,7 @@ public final class Batches {
         }
     }
 
-    /** Packs records. */
+    /** Builds a batch from individual records. */
     static RecordBatch pack(NewRecords records, boolean transactional, long now) {
         if (records.getRecordsCount() == 0) {
             throw new IllegalArgumentException("the request has no records: send at least one");
@@ -82,7 +82,7 @@ public final class Batches {
         builder.producer(producer.getId(), (short) producer.getEpoch(), producer.getSequence());
     }
 
-    /** A record for a consumer. */
+    /** Converts a record for a consumer. */
     public static io.gokafka.transport.grpc.proto.Record write(Record record) {
         io.gokafka.transport.grpc.proto.Record.Builder message = io.gokafka.transport.grpc.proto.Record.newBuilder()
                 .setOffset(record.offset())

@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mapping that follows from a request's record, the rpc's messages and {@link MappingRules}. The conversions are derived at their first
- * use, so a process pays only for the requests that it sends or receives.
+ * A mapping derived from a request's record, the RPC's messages and {@link MappingRules}. Conversions are derived on first use, so a
+ * process pays only for the requests that it sends or receives.
  */
 final class DerivedMapping<T extends Request<R>, R extends Response, Q extends Message, A extends Message>
         implements Mapping<T, R, Q, A> {
@@ -60,7 +60,7 @@ final class DerivedMapping<T extends Request<R>, R extends Response, Q extends M
     }
 
     @Override
-    @SuppressWarnings("unchecked") // derived for the answer's type
+    @SuppressWarnings("unchecked") // derived for the response type
     public R readAnswer(A message) {
         return (R) conversions().answer().read(message);
     }

@@ -3,11 +3,11 @@ package io.gokafka.transport.grpc.codec;
 import io.gokafka.api.request.ListOffsets;
 import io.gokafka.transport.grpc.proto.Edge;
 
-/** The ends of a log. */
+/** The start and end of a log. */
 public final class Edges {
     private Edges() {}
 
-    /** The query that finds an end. */
+    /** The offset query for the start or the end. */
     public static ListOffsets.Query query(Edge edge) {
         return switch (edge) {
             case EDGE_EARLIEST -> new ListOffsets.Query.Earliest();

@@ -6,10 +6,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Two enums with the same constants, of which the protobuf one has a prefix before each name, as its style guide wants.
+ * Maps between two enums with the same constants, where the protobuf names have the prefix that its style guide requires.
  *
- * @param <J> the enum of the api
- * @param <P> the enum of protobuf
+ * @param <J> the API's enum
+ * @param <P> the protobuf enum
  */
 final class EnumNames<J extends Enum<J>, P extends Enum<P>> {
     private final Map<J, P> toProto;
@@ -26,10 +26,10 @@ final class EnumNames<J extends Enum<J>, P extends Enum<P>> {
     }
 
     P write(J constant) {
-        return Objects.requireNonNull(toProto.get(constant)); // each constant has its twin
+        return Objects.requireNonNull(toProto.get(constant)); // every constant has a counterpart
     }
 
-    /** Empty for "unspecified", and for what a newer peer may know. */
+    /** Empty for "unspecified", and for unknown constants from a newer peer. */
     Optional<J> read(P constant) {
         return Optional.ofNullable(fromProto.get(constant));
     }

@@ -4,7 +4,7 @@ import io.gokafka.api.request.ErrorCode;
 import io.grpc.Status;
 import java.util.Optional;
 
-/** Error codes of the api, of the protocol, and of gRPC. The choice of the latter is documented in common.proto. */
+/** Maps between the API's error codes, the protocol's, and gRPC statuses. common.proto documents the choice of status. */
 public final class ErrorCodes {
     private static final EnumNames<ErrorCode, io.gokafka.transport.grpc.proto.ErrorCode> NAMES =
             new EnumNames<>(ErrorCode.class, io.gokafka.transport.grpc.proto.ErrorCode.class, "ERROR_CODE_");
@@ -19,7 +19,7 @@ public final class ErrorCodes {
         return NAMES.read(code);
     }
 
-    /** The gRPC status that goes with a code. */
+    /** The gRPC status for an error code. */
     static Status.Code status(ErrorCode code) {
         return switch (code) {
             case INVALID_REQUEST,
@@ -106,7 +106,7 @@ public final class ErrorCodes {
         };
     }
 
-    /** The best guess for a status without a detail: gRPC itself, or a broker newer than this client, made it. */
+    /** The closest error code for a status without a known detail, which came from gRPC itself or from a newer broker. */
     static ErrorCode guess(Status.Code status) {
         return switch (status) {
             case UNAVAILABLE, CANCELLED -> ErrorCode.UNAVAILABLE;

@@ -10,20 +10,20 @@ import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Failures as error details, within an answer or as the end of a call. */
+/** Converts failures to and from error details, either inside a response or as the status of a call. */
 public final class Failures {
     private static final Metadata.Key<byte[]> TRAILER =
             Metadata.Key.of("gokafka-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-    /** Trailers are limited to 8 KiB by most peers, and the text stands in them twice. */
+    /** Most peers limit trailers to 8 KiB, and the message appears in them twice. */
     private static final int MAX_MESSAGE = 1024;
 
-    /** What a secured broker tells a plain client as it closes the connection. The command line knows it by its words. */
+    /** What a secured broker tells a plaintext client before closing the connection. The CLI matches on this text. */
     public static final String NEEDS_TLS = "this port needs TLS and a login";
 
     private Failures() {}
 
-    /** As part of an answer. */
+    /** Encodes a failure for use inside a response. */
     public static ErrorDetail write(Failure failure) {
         ErrorDetail.Builder detail = ErrorDetail.newBuilder()
                 .setCode(ErrorCodes.write(failure.code()))
@@ -32,7 +32,7 @@ public final class Failures {
         return detail.build();
     }
 
-    /** A part of an answer. */
+    /** Decodes a failure from inside a response. */
     public static Failure read(ErrorDetail detail) {
         return new Failure(
                 ErrorCodes.read(detail.getCode()).orElse(ErrorCode.INTERNAL),
@@ -40,17 +40,17 @@ public final class Failures {
                 detail.hasLeader() ? Optional.of(Values.read(detail.getLeader())) : Optional.empty());
     }
 
-    /** As the end of a call. */
+    /** Encodes a failure as the exception that ends a call. */
     public static StatusRuntimeException toStatus(Failure failure) {
         return status(failure).asRuntimeException(trailers(failure));
     }
 
-    /** The status of a call that ends with a failure. */
+    /** The status of a failed call. */
     public static Status status(Failure failure) {
         return Status.fromCode(ErrorCodes.status(failure.code())).withDescription(shortened(failure.message()));
     }
 
-    /** The trailers of a call that ends with a failure. */
+    /** The trailers of a failed call. */
     public static Metadata trailers(Failure failure) {
         Failure brief = new Failure(failure.code(), shortened(failure.message()), failure.leader());
         Metadata trailers = new Metadata();
@@ -58,7 +58,7 @@ public final class Failures {
         return trailers;
     }
 
-    /** What the broker itself said at the end of a call; empty when gRPC ended it, or it cannot be understood. */
+    /** The broker's own error in a call's trailers; empty if gRPC ended the call or the detail is unreadable. */
     public static Optional<Failure> detail(@Nullable Metadata trailers) {
         byte @Nullable [] bytes = trailers == null ? null : trailers.get(TRAILER);
         if (bytes == null) {
@@ -72,7 +72,7 @@ public final class Failures {
         }
     }
 
-    /** The failure that a status without a detail comes closest to. */
+    /** The closest failure for a status without a detail. */
     public static Failure guess(Status status, String who) {
         Optional<String> tls = OtherProtocols.tlsProblem(status, who);
         if (tls.isPresent()) {
@@ -95,7 +95,7 @@ public final class Failures {
                 });
     }
 
-    /** The innermost reason, which names what happened to the socket. */
+    /** The root cause, which says what happened to the socket. */
     private static String reason(Status status) {
         Throwable cause = status.getCause();
         while (cause != null && cause.getCause() != null) {

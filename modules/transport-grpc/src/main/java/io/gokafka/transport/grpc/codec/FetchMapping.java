@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Reading batches as they are stored, from many partitions. */
+/** The mapping of Fetch, which reads stored batches from many partitions. */
 final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, FetchResponse> {
     private static final MethodDescriptor<FetchRequest, FetchResponse> METHOD =
             Methods.aliasing(LogGrpc.getFetchMethod());

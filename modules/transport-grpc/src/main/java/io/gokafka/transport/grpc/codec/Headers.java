@@ -22,7 +22,7 @@ public final class Headers {
     private static final Metadata.Key<String> MAX_REQUEST_BYTES =
             Metadata.Key.of("gokafka-max-request-bytes", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** A login: {@code Basic} or {@code Bearer}. */
+    /** The credentials: {@code Basic} or {@code Bearer}. */
     public static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -40,7 +40,7 @@ public final class Headers {
         }
     }
 
-    /** Request headers that say who asks. */
+    /** The request headers that identify the caller. */
     public static Metadata of(RequestContext sender) {
         Metadata headers = new Metadata();
         if (!sender.clientId().isEmpty()) {
@@ -52,7 +52,7 @@ public final class Headers {
         return headers;
     }
 
-    /** Who asks, as the headers say it: with what the client calls itself, empty when it says nothing, and a broker's proof. */
+    /** The caller according to the headers: its client ID, which may be empty, and its proof if it is a broker. */
     public static RequestContext clientId(Metadata headers) {
         @Nullable String id = headers.get(CLIENT_ID);
         byte @Nullable [] proof = headers.get(BROKER_PROOF);
@@ -60,14 +60,14 @@ public final class Headers {
                 id == null ? "" : printable(id), "", proof == null ? BrokerProof.NONE : BrokerProof.of(proof));
     }
 
-    /** Response headers that name the limit of a message. */
+    /** The response headers that announce the maximum message size. */
     public static Metadata ofLimit(int maxRequestBytes) {
         Metadata headers = new Metadata();
         headers.put(MAX_REQUEST_BYTES, Integer.toString(maxRequestBytes));
         return headers;
     }
 
-    /** The limit of a message, if the broker names one. */
+    /** The maximum message size, if the broker announced one. */
     public static Optional<Integer> limit(Metadata headers) {
         @Nullable String text = headers.get(MAX_REQUEST_BYTES);
         try {
@@ -77,7 +77,7 @@ public final class Headers {
         }
     }
 
-    /** HTTP/2 headers carry no other characters, and logs should not either. */
+    /** Keeps only the characters that are valid in HTTP/2 headers and safe to log. */
     private static String printable(String text) {
         StringBuilder kept = new StringBuilder();
         text.chars().limit(MAX_CLIENT_ID).forEach(c -> kept.append((c >= ' ' && c < 127) ? (char) c : '?'));

@@ -13,7 +13,7 @@ import io.gokafka.transport.grpc.proto.Edge;
 import io.gokafka.transport.grpc.proto.ListOffsetsRequest;
 import io.gokafka.transport.grpc.proto.RemoveBrokerRequest;
 
-/** The messages that cannot be derived, because one field depends on another field. {@link MappingRules} names them. */
+/** The messages that cannot be derived because one field depends on another. {@link MappingRules} registers them. */
 final class IrregularMessages {
     private static final EnumNames<AlterTopicConfig.Operation, ConfigOperation> OPERATIONS =
             new EnumNames<>(AlterTopicConfig.Operation.class, ConfigOperation.class, "CONFIG_OPERATION_");

@@ -7,39 +7,39 @@ import io.grpc.MethodDescriptor;
 import java.time.Duration;
 
 /**
- * One kind of request as messages, for both ends. What a peer sent may be anything: reading throws
- * {@link IllegalArgumentException} or {@link io.gokafka.api.request.RequestException}, which say what is wrong with it.
+ * Converts one request type to and from messages, for both client and server. Input from a peer is untrusted: reading an invalid message
+ * throws {@link IllegalArgumentException} or {@link io.gokafka.api.request.RequestException} with the reason.
  *
- * @param <T> the kind of request
- * @param <R> the answer to the request
- * @param <Q> the request as a message
- * @param <A> the answer as a message
+ * @param <T> the request type
+ * @param <R> the response type
+ * @param <Q> the request message
+ * @param <A> the response message
  */
 public interface Mapping<T extends Request<R>, R extends Response, Q extends Message, A extends Message> {
-    /** The kind of request. */
+    /** The request type. */
     Class<T> type();
 
-    /** The rpc that carries the request. */
+    /** The RPC that carries the request. */
     MethodDescriptor<Q, A> method();
 
-    /** The request as a message. */
+    /** Encodes a request. */
     Q write(T request);
 
-    /** The request of a message. */
+    /** Decodes a request. */
     T read(Q message);
 
-    /** The answer as a message; it may share memory with the answer. */
+    /** Encodes a response. The message may share memory with it. */
     A writeAnswer(R answer);
 
-    /** The answer of a message; it may share memory with the message. */
+    /** Decodes a response, which may share memory with the message. */
     R readAnswer(A message);
 
-    /** Whether carrying the request out twice is the same as once. If so, a lost answer is UNAVAILABLE; if not, INDETERMINATE. */
+    /** Whether the request is idempotent. If so, a lost response is reported as UNAVAILABLE, and otherwise as INDETERMINATE. */
     default boolean isRepeatable() {
         return true;
     }
 
-    /** How long a client waits for the answer. */
+    /** How long a client waits for the response. */
     default Duration timeout(T request, Duration usual) {
         return usual;
     }

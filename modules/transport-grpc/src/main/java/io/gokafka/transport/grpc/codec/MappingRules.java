@@ -58,19 +58,19 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * Where the records of the api differ from their messages. A request whose fields have the names and types of its components needs no rule:
- * see {@link io.gokafka.transport.grpc.codec.derive}.
+ * The differences between the API's records and their messages. A request needs no rule if its fields have the names and types of its
+ * components; see {@link io.gokafka.transport.grpc.codec.derive}.
  */
 final class MappingRules {
     private static final Substitute NEGATED = Substitute.of(Boolean.class, Boolean.class, is -> !is, is -> !is);
     private static final Substitute TRANSACTIONAL_ID =
             Substitute.of(String.class, String.class, id -> id, TransactionValues::named);
 
-    /** Only for answers: an epoch in a request needs a check of its range. */
+    /** For responses only, because an epoch in a request needs a range check. */
     private static final Substitute EPOCH =
             Substitute.of(Short.class, Integer.class, Short::intValue, Integer::shortValue);
 
-    /** The default of Kafka's clients. */
+    /** The same default as in Kafka's clients. */
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(1);
 
     static final Derivation DERIVATION = new Derivation(all());
@@ -148,7 +148,7 @@ final class MappingRules {
                 TransactionValues::write,
                 TransactionValues::read);
         rules.whenAbsent(ProducerIdentity.class, () -> {
-            throw TransactionValues.badProducer(0, 0); // protobuf would read the producer with id 0
+            throw TransactionValues.badProducer(0, 0); // protobuf would read an absent producer as ID 0
         });
         rules.send(
                 TransactionRef.class,
@@ -190,7 +190,7 @@ final class MappingRules {
         rules.rename(DescribeUsage.Log.class, "bytes", "log_bytes");
     }
 
-    /** A timeout for which 0 means a default. */
+    /** A timeout where 0 means the default. */
     private static Substitute timeout(Duration byDefault) {
         return Substitute.of(Duration.class, Long.class, Values::millis, millis -> Timeouts.read(millis, byDefault));
     }

@@ -35,8 +35,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The mappings of all kinds of requests. Produce and Fetch are written by hand, because they carry the records. Every other request is sent
- * with the rpc of the same name, and its mapping is derived.
+ * The mappings of all request types. Produce and Fetch are handwritten because they carry the records. Every other request uses the RPC of
+ * the same name and a derived mapping.
  */
 public final class Mappings {
     /** The mapping of Produce, which the produce stream uses too. */
@@ -46,7 +46,7 @@ public final class Mappings {
     public static final Mapping<ListOffsets, ListOffsets.Result, ListOffsetsRequest, ListOffsetsResponse> LIST_OFFSETS =
             new DerivedMapping<>(ListOffsets.class, LogGrpc.getListOffsetsMethod());
 
-    /** The classic group protocol is only for Kafka's clients. */
+    /** The classic group protocol is only for Kafka clients. */
     private static final Set<Class<?>> WITHOUT_RPC = Set.of(JoinGroup.class, SyncGroup.class, ClassicHeartbeat.class);
 
     static final List<ServiceDescriptor> SERVICES = List.of(
@@ -68,13 +68,13 @@ public final class Mappings {
 
     private static final Map<Class<?>, Mapping<?, ?, ?, ?>> BY_TYPE = byType();
 
-    /** All mappings. The mapping of Produce is the first. */
+    /** All mappings, with Produce first. */
     public static final List<Mapping<?, ?, ?, ?>> ALL = List.copyOf(BY_TYPE.values());
 
     private Mappings() {}
 
-    /** The mapping of a request's kind. */
-    @SuppressWarnings("unchecked") // a mapping stands under its own type
+    /** The mapping for a request's type. */
+    @SuppressWarnings("unchecked") // each mapping is keyed by its own type
     public static <T extends Request<R>, R extends Response> Mapping<T, R, ?, ?> of(T request) {
         Mapping<?, ?, ?, ?> mapping = BY_TYPE.get(request.getClass());
         if (mapping == null) {
@@ -111,7 +111,7 @@ public final class Mappings {
         return rpcs;
     }
 
-    @SuppressWarnings("unchecked") // the type is a request, and generated rpcs carry messages
+    @SuppressWarnings("unchecked") // the type is a request, and generated RPCs carry messages
     private static Mapping<?, ?, ?, ?> derived(Class<?> type, Map<String, MethodDescriptor<?, ?>> rpcs) {
         MethodDescriptor<?, ?> rpc = rpcs.get(type.getSimpleName());
         if (rpc == null) {

@@ -16,17 +16,17 @@ import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
 
-/** The rpcs of the API, with a marshaller that copies the bytes of a message only once. */
+/** The API's RPCs, with a marshaller that copies a message's bytes only once. */
 public final class Methods {
-    /** Appending with many requests in flight. */
+    /** Produces with many requests in flight. */
     public static final MethodDescriptor<ProduceStreamRequest, ProduceStreamResponse> PRODUCE_STREAM =
             aliasing(LogGrpc.getProduceStreamMethod());
 
-    /** Following a log. */
+    /** Streams a partition's records. */
     public static final MethodDescriptor<ConsumeRequest, ConsumeResponse> CONSUME =
             aliasing(LogGrpc.getConsumeMethod());
 
-    /** Finding the offsets of many partitions. */
+    /** Looks up the offsets of many partitions. */
     public static final MethodDescriptor<ListManyOffsetsRequest, ListManyOffsetsResponse> LIST_MANY_OFFSETS =
             LogGrpc.getListManyOffsetsMethod();
 
@@ -35,9 +35,9 @@ public final class Methods {
     /**
      * Parses a message, whose {@code bytes} fields then share the array.
      *
-     * @throws io.grpc.StatusRuntimeException {@code INVALID_ARGUMENT} when the bytes are no message of the prototype's type
+     * @throws io.grpc.StatusRuntimeException {@code INVALID_ARGUMENT} if the bytes are not a message of the prototype's type
      */
-    @SuppressWarnings("unchecked") // a message's parser makes messages of its own class
+    @SuppressWarnings("unchecked") // a message's parser returns its own class
     public static <M extends Message> M parse(M prototype, byte[] bytes) {
         try {
             CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();

@@ -6,20 +6,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises by how a connection ended that the server speaks another protocol: to try again does not help then. */
+/** Detects from the way a connection ended that the server speaks another protocol, in which case retrying is pointless. */
 final class OtherProtocols {
-    /** What our listener for Kafka's clients says as it closes the connection; it names the right port. */
+    /** What our Kafka listener sends before closing the connection. It names the correct port. */
     private static final Pattern GOODBYE =
             Pattern.compile("port for Kafka clients.* connect to (\\S+) \\(grpc-addr\\)");
 
     private static final String NO_HTTP2 = "First received frame was not SETTINGS";
 
-    /** "HTTP/" in the hexadecimal digits that follow. */
+    /** "HTTP/" in hexadecimal, as it appears in the error. */
     private static final String HTTP1 = "485454502f";
 
     private OtherProtocols() {}
 
-    /** What to tell the user; empty when it may well be a broker. */
+    /** The message for the user; empty if the server may well be a broker. */
     static Optional<String> recognise(Status status, String who) {
         String all = texts(status);
         Matcher goodbye = GOODBYE.matcher(all);
@@ -34,7 +34,7 @@ final class OtherProtocols {
                 + " use the broker's grpc-addr (port 9092 by default)");
     }
 
-    /** What to tell the user when one side has refused the other's certificate, or only one speaks TLS. */
+    /** The message for the user if one side rejected the other's certificate, or only one side uses TLS. */
     static Optional<String> tlsProblem(Status status, String who) {
         String all = texts(status);
         if (all.contains(Failures.NEEDS_TLS)) {

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the array out of a received {@link ByteString}, so that the broker can write offset and term into a batch without a
- * copy. Allowed because {@link AliasingMarshaller} made the array for this message alone, which is dropped afterwards.
+ * Extracts the array from a received {@link ByteString}, so that the broker can write the offset and term into a batch without copying it.
+ * This is safe because {@link AliasingMarshaller} allocated the array for this message alone, and the message is discarded afterward.
  */
 final class OwnedBytes extends ByteOutput {
     private @Nullable ByteBuffer only;
@@ -18,7 +18,7 @@ final class OwnedBytes extends ByteOutput {
 
     private OwnedBytes() {}
 
-    /** The bytes, in memory that may be written to. */
+    /** The bytes, in writable memory. */
     static ByteBuffer of(ByteString bytes) {
         OwnedBytes taken = new OwnedBytes();
         try {
@@ -36,7 +36,7 @@ final class OwnedBytes extends ByteOutput {
         only = ByteBuffer.wrap(value, offset, length).slice();
     }
 
-    // The other forms do not give an array away: two chunks make "of" copy.
+    // The other overloads do not expose an array, and a second chunk makes {@link #of} copy.
 
     @Override
     public void write(byte value) {

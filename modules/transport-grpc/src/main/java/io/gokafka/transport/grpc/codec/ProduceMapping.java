@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Appending a batch. A client sends the bytes as they are; others may leave the packing to the broker. */
+/** The mapping of Produce. Our client sends an encoded batch, while other clients may send records for the broker to batch. */
 public final class ProduceMapping implements Mapping<Produce, Produce.Result, ProduceRequest, ProduceResponse> {
     private static final MethodDescriptor<ProduceRequest, ProduceResponse> METHOD =
             Methods.aliasing(LogGrpc.getProduceMethod());
@@ -21,7 +21,7 @@ public final class ProduceMapping implements Mapping<Produce, Produce.Result, Pr
 
     private final InstantSource clock;
 
-    /** With the clock for records that come without a timestamp. */
+    /** The clock supplies the timestamp of records that have none. */
     public ProduceMapping(InstantSource clock) {
         this.clock = clock;
     }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The messages of quotas, which cannot be derived: one message holds an entity together with its limits. */
+/** The quota messages, which cannot be derived because one message holds both an entity and its limits. */
 final class QuotaMessages {
     /** The types in the field {@code quotas}. The API puts all others in {@code more_quotas}. */
     private static final Set<QuotaType> FIRST_TYPES =

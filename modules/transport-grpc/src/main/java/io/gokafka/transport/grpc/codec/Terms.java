@@ -3,7 +3,7 @@ package io.gokafka.transport.grpc.codec;
 import io.gokafka.api.request.Fetch;
 import java.util.OptionalLong;
 
-/** Numbers that may be absent, -1 in the api: terms, above all. A field that is not set stands for that. */
+/** Converts optional numbers such as terms, which are -1 in the API and an unset field in protobuf. */
 final class Terms {
     private static final long NONE = Fetch.ANY_TERM;
 

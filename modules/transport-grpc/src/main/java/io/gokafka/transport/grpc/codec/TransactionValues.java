@@ -5,7 +5,7 @@ import io.gokafka.api.request.Isolation;
 import io.gokafka.api.request.ProducerIdentity;
 import io.gokafka.api.request.TransactionRef;
 
-/** The values of transactions that are converted by hand, because Produce and Fetch use them or because they need checks. */
+/** Transaction values that are converted by hand, because Produce and Fetch use them or because they need validation. */
 public final class TransactionValues {
     private TransactionValues() {}
 
@@ -40,7 +40,7 @@ public final class TransactionValues {
         return new TransactionRef(named(transaction.getTransactionalId()), !transaction.getJoined());
     }
 
-    /** A transactional id, which is not empty. */
+    /** Checks that a transactional ID is not empty. */
     static String named(String transactionalId) {
         if (transactionalId.isEmpty()) {
             throw new IllegalArgumentException("transactional_id is not set: specify the producer's transactional ID");
@@ -57,7 +57,7 @@ public final class TransactionValues {
         };
     }
 
-    /** Which records a reader wants. */
+    /** Reads an isolation level. */
     public static Isolation read(io.gokafka.transport.grpc.proto.Isolation isolation) {
         return switch (isolation) {
             case ISOLATION_UNSPECIFIED, ISOLATION_READ_UNCOMMITTED -> Isolation.READ_UNCOMMITTED;

@@ -50,7 +50,7 @@ final class Values {
     }
 
     static UUID readUuid(String text) {
-        // UUID.fromString also takes abbreviations, which would make two texts of one id
+        // UUID.fromString also accepts abbreviations, which would give one ID two spellings.
         UUID uuid = UUID.fromString(text);
         if (text.length() != 36) {
             throw new IllegalArgumentException("'" + text + "' is not a 36-character UUID");
@@ -58,7 +58,7 @@ final class Values {
         return uuid;
     }
 
-    /** Whole milliseconds, rounded up: a short wait must not become none. */
+    /** Whole milliseconds, rounded up so that a short wait does not become zero. */
     static long millis(Duration span) {
         return span.plusNanos(999_999).toMillis();
     }

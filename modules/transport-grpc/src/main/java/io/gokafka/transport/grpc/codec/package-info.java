@@ -1,4 +1,4 @@
-/** The requests of the broker as messages of the native API, and back; used by both ends. */
+/** Converts the broker's requests to and from gRPC messages, for both client and server. */
 @NullMarked
 package io.gokafka.transport.grpc.codec;
 

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.nio.channels.SocketChannel;
 
-/** An accepted connection whose socket can be taken away from Netty. */
+/** An accepted connection whose socket can be detached from Netty. */
 final class AcceptedChannel extends NioSocketChannel {
     private volatile boolean isReleased;
 
@@ -12,7 +12,7 @@ final class AcceptedChannel extends NioSocketChannel {
         super(parent, socket);
     }
 
-    /** Closes this channel, and returns its socket still open. For the event loop, after the channel was deregistered. */
+    /** Closes this channel but returns its socket still open. Call it on the event loop, after deregistering the channel. */
     SocketChannel release() {
         isReleased = true;
         var _ = close();

@@ -7,8 +7,8 @@ import io.gokafka.api.storage.LogSlice;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
- * What an answer holds: its slices, until it is serialized, and its share of memory, until the peer has taken it. Only
- * a fetch's answer is large enough to count.
+ * The memory held by a response: its slices until it is serialized, and its reservation until the peer has read it. Only fetch responses
+ * are large enough to count.
  */
 final class AnswerMemory implements AutoCloseable {
     private final Runnable closeSlices;
@@ -22,7 +22,7 @@ final class AnswerMemory implements AutoCloseable {
         this.bytes = bytes;
     }
 
-    /** Takes the memory of an answer; closes the answer if there is none. */
+    /** Reserves memory for a response, or closes the response if none is available. */
     static AnswerMemory of(Response answer, MemoryBudget budget) {
         long bytes = answer.slices().stream().mapToLong(LogSlice::size).sum();
         try {
@@ -33,7 +33,7 @@ final class AnswerMemory implements AutoCloseable {
         }
     }
 
-    /** Hands the share over to the call: it is given back when that is over, however it ends. */
+    /** Ties the reservation to the call, which releases it however it ends. */
     void untilSent(ServerCallStreamObserver<?> call) {
         handedOver = true;
         AnswerPace pace = AnswerPace.current();

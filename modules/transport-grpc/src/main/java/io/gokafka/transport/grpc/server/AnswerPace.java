@@ -7,13 +7,13 @@ import io.grpc.ServerTransportFilter;
 import java.time.Duration;
 
 /**
- * How many record batches one connection gets in an answer: what its client takes within a moment, as that much memory is taken until then. It
- * begins with little, and grows fast.
+ * Sizes a connection's fetch responses to what its client can read in a short time, because a response holds memory until then. The size
+ * starts small and grows quickly.
  *
- * <p>Safe for use by several threads: of two answers that are taken together either may count.
+ * <p>Thread-safe. If two responses finish at once, either may set the size.
  */
 final class AnswerPace {
-    /** A connection's. */
+    /** The connection attribute. */
     static final Attributes.Key<AnswerPace> OF_CONNECTION = Attributes.Key.create("gokafka-answer-pace");
 
     private static final int FIRST = 256 << 10;
@@ -26,7 +26,7 @@ final class AnswerPace {
 
     private volatile int limit = FIRST;
 
-    /** Gives each connection one. */
+    /** Creates a pace for each connection. */
     static final class Filter extends ServerTransportFilter {
         @Override
         public Attributes transportReady(Attributes connection) {
@@ -34,27 +34,27 @@ final class AnswerPace {
         }
     }
 
-    /** Where {@link #current} finds it. */
+    /** Adds the connection's pace to a context, for {@link #current}. */
     static Context in(Context context, Attributes connection) {
         AnswerPace pace = connection.get(OF_CONNECTION);
         return pace == null ? context : context.withValue(OF_CALL, pace);
     }
 
-    /** That of the call which this thread carries out. */
+    /** The pace of the current call's connection. */
     static AnswerPace current() {
         return OF_CALL.get();
     }
 
-    /** The most bytes of the next answer, of which a quarter of what is left may be taken; a single larger batch is sent nevertheless. */
+    /** The size limit of the next response, which is at most a quarter of the remaining budget. A single larger batch is still sent. */
     int limit(MemoryBudget answers) {
         return (int) Math.min(limit, Math.max(MIN_BYTES, answers.available() / 4));
     }
 
-    /** The client has taken an answer, or has given it up, after so long. */
+    /** Records how long the client took to read or abandon a response. */
     void taken(long bytes, long nanos) {
         long inAMoment = (long) ((double) bytes * MOMENT_NANOS / Math.max(nanos, 1));
         if (inAMoment < limit) {
-            if (nanos > MOMENT_NANOS) { // else the answer was small, which says nothing
+            if (nanos > MOMENT_NANOS) { // a small response says nothing about the client's speed
                 limit = (int) Math.max(inAMoment, MIN_BYTES);
             }
         } else if (bytes >= limit / GROWTH) {

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Waiting for the broker, and what its exceptions mean to a client. */
+/** Waits for the broker's responses, and converts its exceptions to failures for the client. */
 final class Answers {
     private static final System.Logger LOG = System.getLogger(Answers.class.getName());
 
     private Answers() {}
 
-    /** The answer; throws {@link RequestException} when there is none. */
+    /** Waits for the response, and throws {@link RequestException} if the request failed. */
     static <R> R await(CompletableFuture<R> answer) throws InterruptedException {
         try {
             return answer.get();
@@ -23,7 +23,7 @@ final class Answers {
         }
     }
 
-    /** Why a request failed, in terms of the protocol. */
+    /** Converts an exception to a protocol failure. */
     static Failure failure(Throwable error) {
         return switch (error) {
             case RequestException e -> e.failure();
@@ -35,7 +35,7 @@ final class Answers {
         };
     }
 
-    /** Why a message cannot be read: what its mapping throws on bad input. */
+    /** Converts the exception that a mapping throws on bad input. */
     static Failure unreadable(RuntimeException error) {
         return error instanceof IllegalArgumentException
                 ? Failure.of(ErrorCode.INVALID_REQUEST, String.valueOf(error.getMessage()))

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A listening socket that takes its connections through a {@link PortGuard}, before anything is read from them. */
+/** A server socket that passes each connection through a {@link PortGuard} before reading from it. */
 final class BoundedAcceptor extends NioServerSocketChannel {
     private static final System.Logger LOG = System.getLogger(BoundedAcceptor.class.getName());
 
@@ -26,11 +26,11 @@ final class BoundedAcceptor extends NioServerSocketChannel {
     private final PortGuard guard;
     private final boolean hasLogins;
     private final Function<GuardedConnection, ProtocolSwitch> first;
-    private boolean full; // says so once each time; only the accepting thread looks at it
-    private boolean failed; // the same
+    private boolean full; // logs each outage once; confined to the accepting thread
+    private boolean failed; // confined to the accepting thread
 
     /**
-     * An acceptor that puts two handlers into each connection before any other.
+     * Creates an acceptor that installs two handlers at the front of each connection's pipeline.
      *
      * @param hasLogins whether clients can log in at all
      */
@@ -82,7 +82,7 @@ final class BoundedAcceptor extends NioServerSocketChannel {
         return admission.isPresent();
     }
 
-    /** Not at once: the connection's other handlers may still be being added. */
+    /** Defers the close, because the connection's other handlers may still be being added. */
     private static void closeSoon(ChannelHandlerContext context) {
         context.executor().execute(() -> {
             var _ = context.close();

@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads requests within the limits of {@link PortLimits}. A message of many parts is parsed on {@link CpuThreads#REQUESTS}. */
+/** Parses requests within {@link PortLimits}. Messages with many parts are parsed on {@link CpuThreads#REQUESTS}. */
 final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Marshaller<M> {
-    /** Producers send many records in a message all the time, and must not queue behind other clients. */
+    /** Producers routinely send many records per message, and must not queue behind other clients. */
     private static final int CHEAP_PARTS = 16 * PortLimits.CHEAP_PARTS;
 
     private static final int CHEAP_TO_UNFOLD = 256 << 10;
@@ -36,7 +36,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
         prototype = Objects.requireNonNull(generated.getMessagePrototype());
     }
 
-    /** The same method with bounded requests. */
+    /** Wraps a method so that its requests are limited. */
     static <Q extends Message, A> MethodDescriptor<Q, A> of(MethodDescriptor<Q, A> method) {
         var requests = new BoundedMarshaller<>((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller());
         return method.toBuilder(requests, method.getResponseMarshaller()).build();
@@ -87,7 +87,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
         });
     }
 
-    /** A compressed message has no known length. gRPC limits what it unfolds to. */
+    /** A compressed message has no known length, but gRPC limits its decompressed size. */
     private static byte[] read(InputStream stream, int most, CurrentCall call) {
         try {
             if (stream instanceof KnownLength) {

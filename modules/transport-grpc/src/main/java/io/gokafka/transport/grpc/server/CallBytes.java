@@ -7,18 +7,18 @@ import java.util.Objects;
 import java.util.Queue;
 
 /**
- * The bytes that one call holds of its connection's {@link ReceiveBudget.Account}. A message counts from its first byte until a handler has
- * taken it over: a whole message takes memory, too, while its client does not end the call.
+ * The bytes that one call holds in its connection's {@link ReceiveBudget.Account}. A message counts from its first byte until a handler
+ * takes it over, because even a complete message holds memory as long as the client keeps the call open.
  *
- * <p>Threading: the connection's event loop and the call's thread use it.
+ * <p><b>Threading.</b> Used by the connection's event loop and the call's thread.
  */
 final class CallBytes {
-    /** A flag and a length stand before each message. */
+    /** The flag and length that precede each message. */
     private static final int PREFIX_BYTES = 5;
 
     private final ReceiveBudget.Account account;
 
-    /** The sizes of whole messages that are not parsed yet. */
+    /** The sizes of complete messages that have not been parsed yet. */
     private final Queue<Long> whole = new ArrayDeque<>(4);
 
     private long held;
@@ -45,13 +45,13 @@ final class CallBytes {
         account.messageEnded();
     }
 
-    /** The next whole message is being parsed. */
+    /** Records that the next complete message is being parsed. */
     synchronized void parsing() {
         sizeOfLastParsed = Objects.requireNonNullElse(whole.poll(), 0L);
         parsed += sizeOfLastParsed;
     }
 
-    /** The message that is being parsed has unfolded to so many bytes; throws {@link RequestException} when there is no room for them. */
+    /** Records the decompressed size of the message being parsed. Throws {@link RequestException} if there is no room for it. */
     synchronized void unfoldedTo(long bytes) {
         long more = bytes - sizeOfLastParsed;
         if (more > 0 && !hasEnded) {
@@ -66,13 +66,13 @@ final class CallBytes {
         }
     }
 
-    /** A handler has taken the parsed messages over. */
+    /** Records that a handler has taken over the parsed messages. */
     synchronized void takenOver() {
         release(Math.min(parsed, held));
         parsed = 0;
     }
 
-    /** From now on messages may wait for the call's thread, also after the stream has closed. */
+    /** From now on, messages may be queued for the call's thread, even after the stream has closed. */
     synchronized void listening() {
         hasListener = true;
     }
@@ -99,7 +99,7 @@ final class CallBytes {
         return held;
     }
 
-    /** Whether the broker may have carried a request of this call out. */
+    /** Whether the broker may have executed one of this call's requests. */
     synchronized boolean hasWholeMessage() {
         return hasWholeMessage;
     }

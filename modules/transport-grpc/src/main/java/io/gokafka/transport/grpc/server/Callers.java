@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Logs the caller in, before any message of its call is read, and notes it where handlers find it. */
+/** Authenticates the caller before any of its messages are read, and stores it in the context for the handlers. */
 final class Callers implements ServerInterceptor {
     private static final Context.Key<RequestContext> CALLER =
             Context.keyWithDefault("gokafka-caller", RequestContext.LOCAL);
@@ -38,12 +38,12 @@ final class Callers implements ServerInterceptor {
         this.security = security;
     }
 
-    /** Who makes the call that is being handled by this thread. */
+    /** The caller of the current call. */
     static RequestContext current() {
         return CALLER.get();
     }
 
-    /** The gRPC library of that caller. */
+    /** The current caller's gRPC user agent. */
     static String userAgent() {
         return USER_AGENT.get();
     }
@@ -85,7 +85,7 @@ final class Callers implements ServerInterceptor {
         return withoutRights.isPresent() ? new CallsWithoutRights<>(listener, withoutRights.get()) : listener;
     }
 
-    /** A password that came without TLS is not looked at. */
+    /** Ignores a password that was sent without TLS. */
     private Session session(@Nullable ConnectionLogin login, @Nullable String authorization, String remote)
             throws InterruptedException {
         if (authorization != null) {

@@ -6,17 +6,17 @@ import io.grpc.ForwardingServerCallListener;
 import io.grpc.ServerCall;
 import java.time.Duration;
 
-/** Makes the calls and messages of a user who has no right at all wait for their turns, and charges the user for the work. */
+/** Throttles the calls and messages of a user who has no permissions at all, and charges that user for the work. */
 final class CallsWithoutRights<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
     private final Admission admission;
-    private boolean hasTurn = true; // that of the call covers its first message
+    private boolean hasTurn = true; // the call's own turn covers its first message
 
     CallsWithoutRights(ServerCall.Listener<Q> call, Admission admission) {
         super(call);
         this.admission = admission;
     }
 
-    /** Fails as {@link Admission#reserve}. */
+    /** Fails like {@link Admission#reserve}. */
     static void awaitTurn(Admission admission) throws InterruptedException {
         Duration wait = admission.reserve(0);
         if (wait.isPositive()) {
@@ -38,7 +38,7 @@ final class CallsWithoutRights<Q> extends ForwardingServerCallListener.SimpleFor
         charged(() -> super.onMessage(message));
     }
 
-    /** A call with one message is carried out here. */
+    /** A unary call is executed here. */
     @Override
     public void onHalfClose() {
         charged(super::onHalfClose);

@@ -14,11 +14,11 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The login of one encrypted connection. Each call carries the password, and checking it takes milliseconds, so the last session is kept
- * while it lasts. Safe for use by several threads.
+ * The login of one TLS connection. Every call carries the password and checking it takes milliseconds, so the last session is cached while
+ * it is valid. Thread-safe.
  */
 final class ConnectionLogin {
-    /** A connection loses its place after so many refused calls in a row. A new connection has to queue for its handshake. */
+    /** A connection loses its slot after this many consecutive rejected calls. Reconnecting means queuing for a handshake. */
     private static final int MAX_REFUSALS = 64;
 
     private final Logins logins;
@@ -40,7 +40,7 @@ final class ConnectionLogin {
         return connection.admission();
     }
 
-    /** The session of a call, by its header, else by the certificate. Fails as {@link Logins} and {@link Admission#loggedIn} do. */
+    /** Authenticates a call by its header, or else by the certificate. Fails like {@link Logins} and {@link Admission#loggedIn}. */
     synchronized Optional<Session> of(@Nullable String authorization) throws InterruptedException {
         byte[] sent = authorization == null ? new byte[0] : authorization.getBytes(UTF_8);
         if (session.isEmpty()
@@ -62,7 +62,7 @@ final class ConnectionLogin {
         return session;
     }
 
-    /** Notes a call that was refused for its login. */
+    /** Records a call that failed authentication. */
     void refused() {
         if (refusals.incrementAndGet() > MAX_REFUSALS) {
             admission().expel("more than " + MAX_REFUSALS + " calls failed authentication");

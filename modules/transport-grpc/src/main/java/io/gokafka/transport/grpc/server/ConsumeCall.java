@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One consume stream: polls the broker and cuts what it gets into messages, on a thread of its own.
+ * One consume stream, which polls the broker on its own thread and splits the results into messages.
  *
- * <p>It polls only when the client has taken what was sent, so that a slow client costs one message of memory and no open
- * slice. What else was read for it is kept as long as nobody needs the memory. That thread alone sends; gRPC's threads only wake it.
+ * <p>It polls only after the client has read the last message, so a slow client costs one message of memory and holds no slice open. Any
+ * other data already read is kept until the memory is needed elsewhere. Only this thread sends; gRPC's threads just wake it.
  */
 final class ConsumeCall implements Runnable {
     private final ConsumePlan plan;
@@ -57,7 +57,7 @@ final class ConsumeCall implements Runnable {
             follow(start());
             call.onCompleted();
         } catch (InterruptedException | RuntimeException e) {
-            if (!call.isCancelled()) { // else nobody hears it, and the server may be gone already
+            if (!call.isCancelled()) { // otherwise nobody is listening, and the server may already be gone
                 call.onError(Failures.toStatus(Answers.failure(e)));
             }
         } finally {
@@ -78,7 +78,7 @@ final class ConsumeCall implements Runnable {
         } while (!position.isAtEnd());
     }
 
-    /** Returns when the client has taken what there was; until then that takes memory, and nothing else does. */
+    /** Returns once the client has read everything sent. Until then, only those messages hold memory. */
     private void advance(ConsumePosition position) throws InterruptedException {
         try (ConsumeOutbox outbox = new ConsumeOutbox(call, gate, limits, plan.maxBytes())) {
             poll(position, outbox);
@@ -86,7 +86,7 @@ final class ConsumeCall implements Runnable {
         }
     }
 
-    /** On its own, so that no variable keeps what was read while the client is waited for. */
+    /** A separate method, so that no local variable retains the data while we wait for the client. */
     private void poll(ConsumePosition position, ConsumeOutbox outbox) throws InterruptedException {
         Fetch.Result polled = ask(plan.fetch(position.offset()));
         try (ConsumeRead read = ConsumeRead.of(polled, limits.reads(), position.unfolding())) {
@@ -94,14 +94,14 @@ final class ConsumeCall implements Runnable {
         }
     }
 
-    /** Asks the broker, and gives the request up when the stream ends. */
+    /** Submits a request to the broker, and cancels it if the stream ends. */
     private <R extends Response> R ask(Request<R> request) throws InterruptedException {
         CompletableFuture<R> answer = broker.submit(request, caller);
         gate.waitingFor(answer);
         try {
             return Answers.await(answer);
         } catch (RequestException e) {
-            gate.failIfClosed(); // the reason for giving up, rather than that it was given up
+            gate.failIfClosed(); // report why the stream ended, rather than the cancellation
             throw e;
         }
     }

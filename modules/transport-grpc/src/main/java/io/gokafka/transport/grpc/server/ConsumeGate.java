@@ -8,12 +8,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a stream's thread waits: for the client to take more, or for the broker. Closing it ends both.
+ * Where a stream's thread waits, either for the client to read or for the broker to respond. Closing the gate ends both waits.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class ConsumeGate {
-    /** A client that reads takes a message in less. */
+    /** An active client reads a message in less time than this. */
     private static final int MOMENT_MILLIS = 100;
 
     private final CallStreamObserver<?> call;
@@ -24,7 +24,7 @@ final class ConsumeGate {
         this.call = call;
     }
 
-    /** Returns when the client takes more; throws when the gate is closed. */
+    /** Blocks until the client is ready for more. Throws if the gate is closed. */
     synchronized void awaitReady() throws InterruptedException {
         while (closed == null && !call.isReady()) {
             wait();
@@ -32,7 +32,7 @@ final class ConsumeGate {
         failIfClosed();
     }
 
-    /** The same, and true; false when it takes nothing for a moment and there is a reason not to wait for it. */
+    /** Like {@link #awaitReady}, but returns false if the client stalls briefly while there is a reason not to wait. */
     synchronized boolean awaitReadyUnless(BooleanSupplier reason) throws InterruptedException {
         while (closed == null && !call.isReady()) {
             wait(MOMENT_MILLIS);
@@ -44,12 +44,12 @@ final class ConsumeGate {
         return true;
     }
 
-    /** The client may take more. */
+    /** Signals that the client may be ready for more. */
     synchronized void wake() {
         notifyAll();
     }
 
-    /** The stream's thread is about to wait for this. */
+    /** Registers the response that the stream's thread is about to wait for. */
     synchronized void waitingFor(Future<?> answer) {
         pending = answer;
         if (closed != null) {
@@ -57,7 +57,7 @@ final class ConsumeGate {
         }
     }
 
-    /** Ends the stream for a reason. */
+    /** Ends the stream with a failure. */
     void close(Failure reason) {
         Future<?> waiting;
         synchronized (this) {

@@ -8,7 +8,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
-/** Opens consume streams, each with a virtual thread of its own that reads ahead of the client by one message. */
+/** Opens consume streams. Each has its own virtual thread, which reads one message ahead of the client. */
 final class ConsumeHandler implements ServerCalls.ServerStreamingMethod<ConsumeRequest, ConsumeResponse> {
     private final Requests broker;
     private final Limits limits;
@@ -22,7 +22,7 @@ final class ConsumeHandler implements ServerCalls.ServerStreamingMethod<ConsumeR
 
     @Override
     public void invoke(ConsumeRequest message, StreamObserver<ConsumeResponse> observer) {
-        CurrentCall.get().bytes().takenOver(); // the plan keeps little of the message
+        CurrentCall.get().bytes().takenOver(); // the plan retains little of the message
         ConsumePlan plan;
         try {
             plan = ConsumePlan.of(message, limits.maxFetchBytes());

@@ -6,15 +6,15 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 
 /**
- * A consume stream's way to its client, one message at a time. The last one takes memory until this is closed, which is when the
- * client has taken it. Clients that take nothing may keep what there is of it for long: the others then get small messages, and only
- * one whose single record or batch is very large is refused. For one thread.
+ * Sends a consume stream's messages, one at a time. The last message holds memory until this is closed, which happens once the client has
+ * read it. Stalled clients can hold the whole budget for a long time. The others then get small messages, and only a very large single
+ * record or batch is rejected. Not thread-safe.
  */
 final class ConsumeOutbox implements ConsumeSink, AutoCloseable {
-    /** What gRPC itself takes before it calls a client slow: not counted. */
+    /** The amount that gRPC buffers before it reports a client as not ready. It is not counted. */
     private static final int SMALL = 32 << 10;
 
-    /** A single record or batch beyond this goes only when there is memory for it. */
+    /** A single record or batch above this size is sent only if memory is available. */
     private static final int LARGE = 1 << 20;
 
     private final StreamObserver<ConsumeResponse> call;
@@ -51,7 +51,7 @@ final class ConsumeOutbox implements ConsumeSink, AutoCloseable {
     }
 
     private void makeRoom(int bytes) throws InterruptedException {
-        if (bytes > Math.max(LARGE, 2L * room)) { // lengths and tags make any message a little larger
+        if (bytes > Math.max(LARGE, 2L * room)) { // lengths and tags add a little to every message
             close();
             memory = Optional.of(limits.messages().reserve(bytes));
             room = bytes;

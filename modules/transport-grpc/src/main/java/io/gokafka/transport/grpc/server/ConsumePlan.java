@@ -11,16 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a consume stream was asked for.
+ * The parameters of a consume stream.
  *
- * @param topic the topic
- * @param partition the partition
- * @param offset where to begin, unless it must be found out
- * @param query how to find out where to begin
- * @param follow whether to go on at the end
- * @param maxBytes about how large a message may be
- * @param records whether to unpack batches
- * @param isolation which records of transactions are sent
+ * @param offset the start offset, unless it has to be looked up
+ * @param query how to look up the start offset
+ * @param follow whether to wait for new records at the end of the log
+ * @param maxBytes the approximate maximum message size
+ * @param records whether to unpack batches into records
+ * @param isolation which transactional records are sent
  */
 record ConsumePlan(
         String topic,
@@ -33,7 +31,7 @@ record ConsumePlan(
         Isolation isolation) {
     private static final int DEFAULT_MAX_BYTES = 1 << 20;
 
-    /** How long a poll waits for records; long, as a new record ends it at once. */
+    /** How long a poll waits for records. It can be long, because a new record ends it immediately. */
     private static final Duration POLL = Duration.ofSeconds(30);
 
     static ConsumePlan of(ConsumeRequest message, int limit) {
@@ -77,7 +75,7 @@ record ConsumePlan(
         };
     }
 
-    /** The next poll. */
+    /** The request for the next poll. */
     Fetch fetch(long position) {
         return new Fetch(
                 List.of(new Fetch.Partition(topic, partition, position, maxBytes)),

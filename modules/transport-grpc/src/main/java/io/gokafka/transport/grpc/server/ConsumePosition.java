@@ -18,14 +18,14 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.UUID;
 
-/** How far a consume stream is, and what it says about what was read. For one thread. */
+/** A consume stream's position, and the conversion of fetched batches into messages. Not thread-safe. */
 final class ConsumePosition {
     private static final long UNKNOWN = -1;
 
-    /** What a batch that is unpacked may unfold to; a stream holds one at a time. */
+    /** The maximum decompressed size of a batch. A stream holds one such batch at a time. */
     private static final int MAX_UNFOLDED = 32 << 20;
 
-    /** What nearly all of them unfold to at most: memory for more is taken only where it was needed before. */
+    /** Nearly all batches decompress to less than this, so more is reserved only after a batch has needed it. */
     private static final int USUALLY_UNFOLDED = 4 << 20;
 
     private final ConsumePlan plan;
@@ -49,7 +49,7 @@ final class ConsumePosition {
         return offset >= end || exhausted;
     }
 
-    /** What the next batch may need beside its own bytes. */
+    /** The memory that the next batch may need for decompression. */
     int unfolding() {
         if (!plan.records()) {
             return 0;
@@ -57,7 +57,7 @@ final class ConsumePosition {
         return unfoldsToMuch ? MAX_UNFOLDED : USUALLY_UNFOLDED;
     }
 
-    /** Moves behind what was read, message by message, as far as these can be sent; they share its memory. */
+    /** Advances past the fetched data, message by message, for as long as they can be sent. The messages share its memory. */
     void advance(ConsumeRead read, ConsumeSink sink) throws InterruptedException {
         if (topicId.isPresent() && !topicId.equals(read.polled().topicId())) {
             throw new RequestException(
@@ -69,7 +69,7 @@ final class ConsumePosition {
         if (end == UNKNOWN) {
             end = plan.endOf(read.polled());
         }
-        // committed records are always there at once: if there are none up to the end, compaction took them
+        // committed records are available immediately, so if there are none up to the end, they were compacted away
         exhausted = !plan.follow() && !read.batches().hasRemaining();
         if (plan.records()) {
             sendRecords(read, sink);
@@ -83,12 +83,12 @@ final class ConsumePosition {
         AbortedBatches aborted = read.aborted();
         int room = sink.room();
         ByteString kept = ByteString.EMPTY;
-        int from = bytes.position(); // of those that are kept since one was left out
+        int from = bytes.position(); // of the batches kept since the last skipped one
         int size = 0;
         long next = offset;
         for (RecordBatch batch : RecordBatches.in(bytes)) {
             if (batch.baseOffset() >= end) {
-                next = Math.max(next, end); // compaction took what was before it
+                next = Math.max(next, end); // the offsets before it were compacted away
                 break;
             }
             if (aborted.contains(batch)) {
@@ -122,12 +122,12 @@ final class ConsumePosition {
         }
     }
 
-    /** Whether the messages go on; what is not unpacked is read again. */
+    /** Returns whether to continue. Anything that is not unpacked is fetched again. */
     private boolean unpack(ConsumeRead read, RecordMessages messages) throws InterruptedException {
         AbortedBatches aborted = read.aborted();
         for (RecordBatch batch : RecordBatches.in(read.batches())) {
             if (batch.baseOffset() >= end) {
-                messages.skipTo(end); // compaction took what was before it
+                messages.skipTo(end); // the offsets before it were compacted away
                 return true;
             }
             boolean isForReaders = !aborted.contains(batch) && !batch.isControl();
@@ -141,7 +141,7 @@ final class ConsumePosition {
             }
             messages.skipTo(Math.min(batch.nextOffset(), end));
             if (unfoldsToMuch && isForReaders) {
-                return true; // the memory that was taken is that of one such batch
+                return true; // memory was reserved for only one such batch
             }
         }
         return true;
@@ -158,7 +158,7 @@ final class ConsumePosition {
         return true;
     }
 
-    /** A batch's records; empty when they need more memory than was taken: then the next poll takes it. */
+    /** A batch's records; empty if they need more memory than was reserved, in which case the next poll reserves more. */
     private Optional<Iterator<RawRecord>> unfolded(RecordBatch batch, ConsumeRead read) {
         try {
             RawRecords records = RawRecords.of(batch, unfolding());

@@ -9,21 +9,21 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
- * What a poll of a consume stream brought, in memory, and the memory that was taken for it and for what it unfolds to. Closed before
- * the stream waits for its client.
+ * The result of one poll, copied into memory, with the reservation for it and its decompression. It is closed before the stream waits for
+ * its client.
  *
- * @param polled the broker's answer; its slice is closed
- * @param batches the bytes of that
- * @param memory what was taken
+ * @param polled the broker's response, whose slice is already closed
+ * @param batches the bytes of that slice
+ * @param memory the reservation
  */
 record ConsumeRead(Fetch.PartitionResult polled, ByteBuffer batches, Reservation memory) implements AutoCloseable {
-    /** Longer than for a request, as a stream has its turn in any case. */
+    /** Longer than for a request, because a stream always gets its turn eventually. */
     private static final Duration MEMORY_TIMEOUT = Duration.ofSeconds(30);
 
     /**
-     * Reads, when there is memory for it, and closes the answer in any case.
+     * Copies the batches once memory is available, and always closes the response.
      *
-     * @param unfolding what a batch may need beside its own bytes
+     * @param unfolding the memory that a batch may need for decompression
      */
     static ConsumeRead of(Fetch.Result answer, MemoryBudget budget, int unfolding) {
         try (answer) {
@@ -42,17 +42,17 @@ record ConsumeRead(Fetch.PartitionResult polled, ByteBuffer batches, Reservation
         }
     }
 
-    /** What a reader of committed records leaves out of the batches. */
+    /** The batches that a {@code read_committed} consumer skips. */
     AbortedBatches aborted() {
         return new AbortedBatches(polled.aborted());
     }
 
-    /** A batch was unfolded: no more than this is needed beside the bytes that were read. */
+    /** Shrinks the reservation for decompression, once a batch's actual size is known. */
     void needsOnly(int unfolding) {
         memory.shrinkTo((long) batches.remaining() + unfolding);
     }
 
-    /** A message that says when this was read. */
+    /** A message builder with the time of this read. */
     ConsumeResponse.Builder message() {
         return ConsumeResponse.newBuilder()
                 .setHighWatermark(polled.highWatermark())

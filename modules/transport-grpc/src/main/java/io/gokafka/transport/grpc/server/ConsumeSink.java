@@ -2,11 +2,14 @@ package io.gokafka.transport.grpc.server;
 
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 
-/** Where the messages of a consume stream go. */
+/** The destination of a consume stream's messages. */
 interface ConsumeSink {
-    /** About how large a message may be now. */
+    /** The approximate size that the next message may have. */
     int room() throws InterruptedException;
 
-    /** Whether it was sent. If not, the client is slow and others need the memory: what was read is to be let go, and read again later. */
+    /**
+     * Returns whether the message was sent. If not, the client is slow and others need the memory, so the caller should release what it
+     * read and fetch it again later.
+     */
     boolean send(ConsumeResponse message) throws InterruptedException;
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the marshaller of requests has to know of its call. gRPC parses messages outside of the context that an interceptor makes, and only
- * a tracer can add to the context around both. gRPC runs the steps of one call one after the other.
+ * The per-call state that the request marshaller needs. gRPC parses messages outside the context that an interceptor creates, and only a
+ * tracer can add to the context that encloses both. gRPC runs the steps of one call sequentially.
  */
 final class CurrentCall extends ServerStreamTracer {
     private static final Context.Key<CurrentCall> KEY = Context.key("gokafka-call");
@@ -23,7 +23,7 @@ final class CurrentCall extends ServerStreamTracer {
     private Optional<Admission> admission = Optional.empty();
     private boolean isCostly;
 
-    /** Gives each call one. */
+    /** Creates the state for each call. */
     static final class ForEachCall extends ServerStreamTracer.Factory {
         @Override
         public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
@@ -45,7 +45,7 @@ final class CurrentCall extends ServerStreamTracer {
         return context.withValue(KEY, this);
     }
 
-    /** That of the call which this thread carries out. */
+    /** The state of the current call. */
     static CurrentCall get() {
         return KEY.get();
     }
@@ -54,7 +54,7 @@ final class CurrentCall extends ServerStreamTracer {
         return bytes;
     }
 
-    /** A listener that gives the call's bytes back when the call has ended. */
+    /** Wraps a listener to release the call's bytes when the call ends. */
     <Q> ServerCall.Listener<Q> releasingAtEnd(ServerCall.Listener<Q> listener) {
         bytes.listening();
         return new SimpleForwardingServerCallListener<>(listener) {
@@ -91,7 +91,7 @@ final class CurrentCall extends ServerStreamTracer {
         return isCostly;
     }
 
-    /** Ends the call. gRPC would tell the client nothing of an exception of the marshaller. */
+    /** Fails the call, because gRPC would not pass a marshaller's exception on to the client. */
     void refuse(Failure why) {
         if (call != null) {
             call.close(Failures.status(why), Failures.trailers(why));

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The end of a transport: what would otherwise wait or flow on for ever (long polls, streams) is told to come to its end.
+ * Tells long polls and streams, which would otherwise never finish, that the transport is shutting down.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class Drain {
-    /** What a call says that ends for this reason; clients take it as "nothing was done". */
+    /** The failure of a drained call, which tells clients that nothing was done. */
     static final Failure FAILURE = Failure.of(ErrorCode.UNAVAILABLE, "the broker is shutting down");
 
     private final Set<Runnable> stops = new HashSet<>();
     private boolean begun;
 
-    /** Runs {@code stop} when the end begins, or now if it has; once, and not after {@link #forget}. */
+    /** Runs {@code stop} once when draining begins, or immediately if it has begun, unless {@link #forget} is called first. */
     void onBegin(Runnable stop) {
         synchronized (this) {
             if (!begun) {
@@ -29,7 +29,7 @@ final class Drain {
         stop.run();
     }
 
-    /** The call has ended by itself. */
+    /** Unregisters a call that has finished by itself. */
     synchronized void forget(Runnable stop) {
         stops.remove(stop);
     }
@@ -38,7 +38,7 @@ final class Drain {
         return begun;
     }
 
-    /** Begins. */
+    /** Starts draining. */
     void begin() {
         List<Runnable> now;
         synchronized (this) {

@@ -12,17 +12,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the sockets of Kafka clients over to the Kafka transport, so that one port serves both protocols. This transport then has no part
- * in the connection: nothing is copied, and the Kafka transport sees the client's own address.
+ * Hands the sockets of Kafka clients to the Kafka transport, so that one port serves both protocols. This transport is then out of the
+ * picture: nothing is copied, and the Kafka transport sees the client's own address.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class ForeignConnections {
     private static final System.Logger LOG = System.getLogger(ForeignConnections.class.getName());
 
     private final AtomicBoolean told = new AtomicBoolean();
 
-    /** Null while the broker starts its transports. Connections are closed meanwhile, and Kafka clients try again. */
+    /** Null while the broker is starting its transports. Until then, connections are closed and Kafka clients retry. */
     private volatile @Nullable Predicate<AcceptedConnection> others;
 
     void offerTo(Predicate<AcceptedConnection> transports) {
@@ -30,9 +30,9 @@ final class ForeignConnections {
     }
 
     /**
-     * Hands a connection over, or closes it. For the connection's event loop.
+     * Hands over a connection, or closes it. Runs on the connection's event loop.
      *
-     * @param first what was read from the connection; released here
+     * @param first the bytes already read from the connection, which this method releases
      */
     void handOver(AcceptedChannel channel, ByteBuf first, Listener listener) {
         ByteBuffer received = ByteBuffer.wrap(ByteBufUtil.getBytes(first));

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 public final class GrpcTransport implements Transport {
     private static final System.Logger LOG = System.getLogger(GrpcTransport.class.getName());
 
-    /** What is cut off is over after this, or was leaked. */
+    /** A canceled call that has not finished within this time has leaked. */
     private static final long CUT_OFF_SECONDS = 2;
 
     private record Bound(Listener listener, int port) {
@@ -38,7 +38,7 @@ public final class GrpcTransport implements Transport {
     }
 
     private final List<Bound> bound = new ArrayList<>(); // complete before start() returns
-    private final List<Server> servers = new ArrayList<>(); // the same
+    private final List<Server> servers = new ArrayList<>(); // complete before start() returns
     private final ServerThreads threads = ServerThreads.start();
     private final Drain drain = new Drain();
     private final ForeignConnections foreign = new ForeignConnections();
@@ -50,7 +50,7 @@ public final class GrpcTransport implements Transport {
         this.needsTls = needsTls;
     }
 
-    /** Binds all addresses or none, and serves. */
+    /** Binds either all addresses or none, and starts serving. */
     public static GrpcTransport start(TransportContext context, ServerSettings settings) {
         settings.listeners().forEach(Listening::checkAdvertised);
         ServerLogs.install();

@@ -13,18 +13,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The first handler of a connection. It tells the port's guard what arrives, and pauses the reading where the guard's limits need that.
+ * A connection's first handler, which reports incoming bytes to the port guard and pauses reading to enforce its limits.
  *
- * <p>{@link #loggedIn} is for any thread. All else runs on the connection's event loop.
+ * <p>Any thread may call {@link #loggedIn}. Everything else runs on the connection's event loop.
  */
 final class GuardedConnection extends ChannelDuplexHandler {
     /**
-     * A client sends the messages of its first call while its password is still being checked. So reading pauses one read short of the
-     * guard's limit, until the login or its deadline.
+     * A client sends its first call's messages while its password is still being checked, so reading pauses one read short of the guard's
+     * limit until the login succeeds or times out.
      */
     private static final int PAUSE_BYTES = PortLimits.BYTES_BEFORE_LOGIN - (64 << 10);
 
-    /** Smaller reads are paced as the requests that they carry. */
+    /** Smaller reads are throttled through the requests that they carry. */
     private static final int SMALL_READ = 4 << 10;
 
     private final Channel channel;
@@ -34,7 +34,7 @@ final class GuardedConnection extends ChannelDuplexHandler {
     private boolean awaitsLogin;
     private int pauses;
 
-    /** Makes one that completes {@code registered} when the connection has its event loop. */
+    /** {@code registered} is completed once the connection has its event loop. */
     GuardedConnection(Channel channel, Admission admission, CompletableFuture<ChannelHandlerContext> registered) {
         this.registered = registered;
         this.channel = channel;
@@ -45,7 +45,7 @@ final class GuardedConnection extends ChannelDuplexHandler {
         return admission;
     }
 
-    /** As {@link Admission#loggedIn}. */
+    /** See {@link Admission#loggedIn}. */
     void loggedIn(Session session) {
         admission.loggedIn(session);
         channel.eventLoop().execute(() -> {
@@ -97,7 +97,7 @@ final class GuardedConnection extends ChannelDuplexHandler {
         }
     }
 
-    /** Stops reading until as many calls of {@link #resume} have followed. */
+    /** Stops reading until each pause has been matched by a {@link #resume}. */
     void pause() {
         pauses++;
         channel.config().setAutoRead(false);
@@ -109,7 +109,7 @@ final class GuardedConnection extends ChannelDuplexHandler {
         }
     }
 
-    /** The handlers of TLS and of HTTP/2 ask for more bytes by themselves. */
+    /** Intercepts the reads that the TLS and HTTP/2 handlers request on their own. */
     @Override
     public void read(ChannelHandlerContext context) {
         if (pauses == 0) {

@@ -19,12 +19,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * TLS for accepted connections. It lies below gRPC, which sees plain connections: so one port can serve both kinds. Safe for use by several
- * threads.
- */
+/** Terminates TLS below gRPC, which sees only plaintext, so that one port can serve both kinds of connection. Thread-safe. */
 final class Handshakes extends ServerTransportFilter {
-    /** The attribute of an encrypted connection. */
+    /** The attribute of a TLS connection. */
     static final Attributes.Key<ConnectionLogin> LOGIN = Attributes.Key.create("gokafka-login");
 
     private static final System.Logger LOG = System.getLogger(Handshakes.class.getName());
@@ -45,13 +42,13 @@ final class Handshakes extends ServerTransportFilter {
         return security;
     }
 
-    /** Adds TLS to a connection's pipeline, and gRPC behind it when the handshake has succeeded. */
+    /** Adds TLS to a connection's pipeline, and adds gRPC behind it once the handshake succeeds. */
     void begin(Channel channel, GuardedConnection connection, Runnable addGrpc) {
         SSLEngine engine = security.tls().orElseThrow().acceptClient();
         engine.setWantClientAuth(true);
         engine.setHandshakeApplicationProtocolSelector((_, offered) -> offered.contains("h2") ? "h2" : "");
         SslHandler tls = new SslHandler(engine, connection.admission().handshakes());
-        tls.setHandshakeTimeoutMillis(0); // the guard has the deadline
+        tls.setHandshakeTimeoutMillis(0); // the guard enforces the deadline
         ChannelHandler quiet = new Quiet();
         String remote = Callers.text(channel.remoteAddress());
         tls.handshakeFuture().addListener(done -> {
@@ -68,7 +65,7 @@ final class Handshakes extends ServerTransportFilter {
         channel.pipeline().addLast(tls, quiet);
     }
 
-    /** Until security is required, a client needs no login, and its idle connection may stay. */
+    /** Unless security is required, a client needs no login and may keep an idle connection. */
     private void enter(GuardedConnection connection) {
         Admission admission = connection.admission();
         admission.handshakeDone();
@@ -77,7 +74,7 @@ final class Handshakes extends ServerTransportFilter {
                 connection.loggedIn(Session.ANONYMOUS);
             }
         } catch (RequestException e) {
-            // A broker or another user may still get a place by its login.
+            // A broker or another user may still get a slot by logging in.
             LOG.log(
                     System.Logger.Level.DEBUG,
                     "No connection slot for {0} yet: {1}",
@@ -97,7 +94,7 @@ final class Handshakes extends ServerTransportFilter {
     public Attributes transportReady(Attributes connection) {
         Encrypted found = encrypted.get(new Ends(
                 connection.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
-        // An earlier connection between the same ports may not be forgotten yet.
+        // An earlier connection between the same ports may still be registered.
         return found == null || !found.channel().isActive()
                 ? connection
                 : connection.toBuilder().set(LOGIN, found.login()).build();

@@ -21,22 +21,22 @@ import java.util.Map;
 import java.util.SequencedSet;
 
 /**
- * Lets the large messages of one connection arrive a few at a time. HTTP/2 would interleave them, so that they fill the memory before any
- * is complete. A call begins with a small flow-control window, and gets the window for its whole message when its turn has come.
+ * Admits a connection's large messages a few at a time. HTTP/2 would interleave them, so that they could fill the memory before any is
+ * complete. A call starts with a small flow control window, and gets one for its whole message when its turn comes.
  *
- * <p>Threading: for the connection's event loop.
+ * <p><b>Threading.</b> Confined to the connection's event loop.
  */
 final class LargeCalls extends Http2FrameListenerDecorator {
-    /** What a call may send without waiting. */
+    /** How much a call may send without waiting. */
     static final int FIRST_WINDOW = 16 << 10;
 
-    /** For {@code ProduceStream}, whose messages come one after the other. */
+    /** The window of {@code ProduceStream}, whose messages arrive sequentially. */
     private static final int STREAM_WINDOW = 4 << 20;
 
-    /** The waiting calls must never use the connection's window up. {@link ReceiveBudget} bounds the memory. */
+    /** Large enough that waiting calls never exhaust it. {@link ReceiveBudget} limits the memory. */
     private static final int CONNECTION_WINDOW = 1 << 30;
 
-    /** A flag and a length stand before each message. */
+    /** The flag and length that precede each message. */
     private static final int PREFIX_BYTES = 5;
 
     private static final String PRODUCE_STREAM =
@@ -53,10 +53,10 @@ final class LargeCalls extends Http2FrameListenerDecorator {
         final int stream;
         final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
 
-        /** gRPC would open the window for each byte that it gets, so a waiting call's bytes stay here. */
+        /** gRPC would reopen the window for every byte it receives, so a waiting call's bytes are held here. */
         final ByteArrayOutputStream held = new ByteArrayOutputStream(0);
 
-        /** The message with its prefix; 0 until the prefix has come. */
+        /** The message size including its prefix; 0 until the prefix has arrived. */
         int bytes;
 
         int received;
@@ -120,7 +120,7 @@ final class LargeCalls extends Http2FrameListenerDecorator {
         return super.onDataRead(context, stream, data, padding, isLast);
     }
 
-    /** A frame may end within the prefix. gRPC refuses a message that is too large. */
+    /** A frame may end in the middle of the prefix. Oversized messages are left for gRPC to reject. */
     private void readPrefix(Call call, ByteBuf data) {
         call.prefix.put(data.nioBuffer(data.readerIndex(), Math.min(call.prefix.remaining(), data.readableBytes())));
         if (call.prefix.hasRemaining()) {
@@ -147,7 +147,9 @@ final class LargeCalls extends Http2FrameListenerDecorator {
         }
     }
 
-    /** The admitted messages together are as large as one message at most, which {@link ReceiveBudget} always lets a connection complete. */
+    /**
+     * Keeps the admitted messages within the maximum size of one message, which {@link ReceiveBudget} always lets a connection complete.
+     */
     private void admit() {
         while (!waiting.isEmpty()
                 && (admittedBytes == 0 || admittedBytes + waiting.getFirst().bytes <= maxMessageBytes / 4)) {
@@ -155,7 +157,8 @@ final class LargeCalls extends Http2FrameListenerDecorator {
             admittedBytes += call.bytes;
             try {
                 openWindow(
-                        call.stream, 2 * call.bytes); // Netty announces a window only when half of the window is used
+                        call.stream,
+                        2 * call.bytes); // Netty sends a window update only once half of the window is used
                 passOn(call);
             } catch (Http2Exception e) {
                 grpc.onError(context, false, e);

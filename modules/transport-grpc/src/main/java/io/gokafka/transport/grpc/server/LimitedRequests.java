@@ -7,12 +7,7 @@ import io.gokafka.api.request.Requests;
 import io.gokafka.api.request.Response;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The broker, behind this listener's limit of an answer: a fetch may always be answered with less than it asks for.
- *
- * @param broker the broker
- * @param maxFetchBytes the limit
- */
+/** Caps fetch requests at this listener's response size limit, since a fetch may always return less than was requested. */
 record LimitedRequests(Requests broker, int maxFetchBytes) implements Requests {
     @Override
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch

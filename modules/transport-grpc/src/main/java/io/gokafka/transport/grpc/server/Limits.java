@@ -4,15 +4,15 @@ import io.gokafka.api.memory.MemoryAccount;
 import io.gokafka.api.memory.MemoryBudget;
 
 /**
- * What all calls of a listener share.
+ * The limits shared by all calls on a listener.
  *
- * @param received memory of messages that are not yet requests in progress
- * @param requests memory of requests in progress
- * @param answers memory of answers on their way
- * @param reads memory of what consume streams have read and unpacked; it is never kept for a client that is slow
- * @param messages memory of what consume streams have sent and their clients have not taken
- * @param maxRequestBytes the largest message that is read
- * @param maxFetchBytes the most batches in one answer
+ * @param received memory for messages that are not yet requests in progress
+ * @param requests memory for requests in progress
+ * @param answers memory for responses being sent
+ * @param reads memory for the data that consume streams have read and decompressed, which is never held for a slow client
+ * @param messages memory for the messages that consume streams have sent and their clients have not read
+ * @param maxRequestBytes the maximum message size
+ * @param maxFetchBytes the maximum size of the batches in one response
  */
 record Limits(
         ReceiveBudget received,
@@ -22,7 +22,7 @@ record Limits(
         MemoryBudget messages,
         int maxRequestBytes,
         int maxFetchBytes) {
-    /** What a message has beside its batch: names, tags, lengths. */
+    /** The overhead of a message beyond its batch: names, tags and lengths. */
     private static final int ENVELOPE = 64 << 10;
 
     static Limits of(ServerSettings settings, int maxRequestBytes) {

@@ -20,10 +20,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 
 /**
- * The broker as the clients of one listener see it. Clients connect to a broker's endpoint {@code grpc}. So wherever an answer sends
- * a client to a broker, that endpoint has the address that this client needs, such as that of the broker's listener of the same name.
+ * The broker as one listener's clients see it. Clients always connect to a broker's {@code grpc} endpoint, so whenever a response refers to
+ * a broker, that endpoint is rewritten to the address that this client needs, such as that of the listener with the same name.
  *
- * @param address where a client reaches a broker; empty if it cannot
+ * @param address the address at which a client reaches a broker; empty if it cannot
  */
 record ListenerView(Requests broker, BiFunction<BrokerInfo, RequestContext, Optional<HostPort>> address)
         implements Requests {

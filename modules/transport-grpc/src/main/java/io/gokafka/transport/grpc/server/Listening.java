@@ -22,25 +22,27 @@ import java.util.concurrent.TimeUnit;
 final class Listening {
     private static final System.Logger LOG = System.getLogger(Listening.class.getName());
 
-    /** HTTP/2 headers of a call, which are read before anything else. A token that is somewhat too long still gets a clear refusal. */
+    /**
+     * The limit on a call's HTTP/2 headers, which are read first. It leaves room to reject a slightly oversized token with a clear error.
+     */
     private static final int MAX_HEADERS = PortLimits.TOKEN_BYTES + (32 << 10);
 
-    /** The same where nobody logs in. */
+    /** The limit when authentication is off. */
     private static final int MAX_HEADERS_WITHOUT_LOGINS = 8 << 10;
 
     /** Time for a connection to prove that it speaks HTTP/2. */
     private static final int HANDSHAKE_SECONDS = 10;
 
-    /** A peer that is silent for so long is asked whether it is there ... */
+    /** A peer that is silent for this long is pinged. */
     private static final int KEEPALIVE_SECONDS = 60;
 
-    /** ... and is gone when it does not answer within this. */
+    /** A peer that does not answer a ping within this time is disconnected. */
     private static final int KEEPALIVE_TIMEOUT_SECONDS = 20;
 
-    /** How often a client may ask the same. */
+    /** The minimum interval between a client's pings. */
     private static final int PERMIT_KEEPALIVE_SECONDS = 5;
 
-    /** Calls that a client may reset in ten seconds: more is an attack (CVE-2023-44487). */
+    /** The number of calls that a client may reset in ten seconds, against rapid reset attacks (CVE-2023-44487). */
     private static final int MAX_RESETS = 2000;
 
     private final ServerSettings settings;
@@ -76,7 +78,7 @@ final class Listening {
         }
     }
 
-    /** A second server on ::1, for a server on 127.0.0.1. Empty where the system has no IPv6, or the port is taken there. */
+    /** Starts a second server on ::1 for a server on 127.0.0.1. Empty if the system has no IPv6 or the port is taken there. */
     Optional<Server> startIpv6Beside(Server server, Listener listener, Services services) {
         Optional<InetSocketAddress> beside =
                 Localhost.ipv6Beside(server.getListenSockets().getFirst());
@@ -131,7 +133,7 @@ final class Listening {
                 .maxRstFramesPerWindow(MAX_RESETS, 10);
     }
 
-    /** A wildcard is no address to connect to, so it cannot be told to clients. */
+    /** Rejects advertising a wildcard address, which clients cannot connect to. */
     static void checkAdvertised(Listener listener) {
         InetSocketAddress address = resolved(listener);
         if (listener.advertised().isEmpty() && address.getAddress().isAnyLocalAddress()) {

@@ -16,7 +16,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds the offsets of many partitions, each by a request of its own to the broker, all at the same time. */
+/** Looks up the offsets of many partitions, with one concurrent broker request for each. */
 final class ManyOffsetsHandler implements ServerCalls.UnaryMethod<ListManyOffsetsRequest, ListManyOffsetsResponse> {
     private static final int MAX_QUERIES = 1000;
 

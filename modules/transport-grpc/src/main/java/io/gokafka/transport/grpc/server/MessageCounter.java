@@ -18,14 +18,15 @@ import java.util.SequencedMap;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Sees a connection's HTTP/2 frames before gRPC does, and counts their data in a {@link ReceiveBudget}.
+ * Counts a connection's HTTP/2 data frames against a {@link ReceiveBudget} before gRPC sees them.
  *
- * <p>Threading: {@link #user}, {@link #resume} and {@link #resetCalls} are for any thread. All else runs on the connection's event loop.
+ * <p><b>Threading.</b> Any thread may call {@link #user}, {@link #resume} and {@link #resetCalls}. Everything else runs on the connection's
+ * event loop.
  */
 final class MessageCounter extends Http2FrameListenerDecorator implements ReceiveBudget.Connection {
     private static final System.Logger LOG = System.getLogger(MessageCounter.class.getName());
 
-    /** gRPC makes a call while it reads the headers, and does not tell the call's stream. */
+    /** gRPC creates a call while reading its headers, but does not expose the call's stream. */
     private static final ScopedValue<CallBytes> OPENING = ScopedValue.newInstance();
 
     private static final int SMALL_FRAME = 8 << 10;
@@ -36,7 +37,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
     private final ReceiveBudget budget;
     private final ReceiveBudget.Account account;
 
-    /** By stream; the oldest first. */
+    /** Keyed by stream, oldest first. */
     private final SequencedMap<Integer, CallBytes> calls = new LinkedHashMap<>();
 
     private MessageCounter(ChannelHandlerContext context, GuardedConnection connection, ReceiveBudget budget) {
@@ -49,7 +50,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
         account = budget.open(this);
     }
 
-    /** Begins to count on a connection whose pipeline gRPC has just joined. */
+    /** Starts counting on a connection, just after gRPC has joined its pipeline. */
     static void install(Channel channel, GuardedConnection connection, ReceiveBudget budget) {
         if (!channel.isActive()) {
             return;
@@ -66,7 +67,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
         });
     }
 
-    /** The bytes of the call that this thread is making. */
+    /** The bytes of the call that this thread is creating. */
     static CallBytes opening() {
         return OPENING.get();
     }
@@ -110,8 +111,8 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
     }
 
     /**
-     * gRPC keeps a frame as a slice, which holds the whole buffer of a read. The budget does not count the rest of that buffer. So a frame is
-     * copied when it is small and may be kept for long, or when the port holds many frames.
+     * gRPC keeps a frame as a slice that pins the whole read buffer, the rest of which the budget does not count. So a frame is copied if
+     * it is small and may be kept for long, or if the port holds many frames.
      */
     private boolean needsCopy(ByteBuf data, boolean isLast) {
         return (!isLast && data.readableBytes() < SMALL_FRAME) || budget.isFilling();
@@ -137,7 +138,7 @@ final class MessageCounter extends Http2FrameListenerDecorator implements Receiv
         onEventLoop(() -> resetNewest(bytes, why));
     }
 
-    /** Clients repeat a refused stream by themselves, so that code is only for a call of which nothing was carried out. */
+    /** Clients retry a refused stream automatically, so that code is used only if nothing of the call was executed. */
     private void resetNewest(long bytes, String why) {
         long freed = 0;
         for (int stream : List.copyOf(calls.sequencedKeySet().reversed())) {

@@ -9,11 +9,11 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the parts of an encoded message without making objects of them. A part is an element of a list or of a map, or a field that is not
- * known. Two bytes can become an object of a hundred. For one thread.
+ * Counts the parts of an encoded message without parsing it, because two bytes can become a hundred-byte object. A part is a list element,
+ * a map entry or an unknown field. Not thread-safe.
  */
 final class MessageParts {
-    /** A field that is no list may come again and again, too. So many such fields count as one part. */
+    /** A singular field can also be repeated on the wire. This many such fields count as one part. */
     private static final int FIELDS_PER_PART = 16;
 
     private static final int MAX_DEPTH = 100;
@@ -26,7 +26,7 @@ final class MessageParts {
         fieldsLeft = (long) most * FIELDS_PER_PART;
     }
 
-    /** Whether a message has more parts than this. False when the message is broken before that many: the parser says how. */
+    /** Whether a message has more parts than the limit. False if it turns out to be malformed first, which the parser will report. */
     static boolean exceed(byte[] message, Descriptor type, int most) {
         MessageParts parts = new MessageParts(message, most);
         try {
@@ -63,7 +63,7 @@ final class MessageParts {
         }
     }
 
-    /** No version of the API has groups, and the parser would keep each field of one. So a group counts as too many parts. */
+    /** The API has no protobuf groups, and the parser would keep every field of one, so a group counts as too many parts. */
     private void skip(int tag) throws IOException {
         int wire = WireFormat.getTagWireType(tag);
         if (wire == WireFormat.WIRETYPE_START_GROUP) {

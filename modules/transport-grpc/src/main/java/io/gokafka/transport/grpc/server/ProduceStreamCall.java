@@ -18,17 +18,17 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One produce stream. gRPC hands messages over one after the other, so the broker receives them in the order in which they were
- * sent; answers come from the broker's threads, whenever they are ready.
+ * One produce stream. gRPC delivers messages sequentially, so the broker receives them in order. Responses come from the broker's threads
+ * as they become ready.
  *
- * <p>The stream ends once the client has closed its side, or the broker stops, <em>and</em> all that was accepted is
- * answered. State is guarded by this object's lock; nothing blocks while it is held.
+ * <p>The stream ends once the client has half-closed or the broker is stopping, <em>and</em> every accepted request has its response. State
+ * is guarded by this object's lock, under which nothing blocks.
  */
 final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> {
-    /** Messages that gRPC may read ahead: enough to hide the way to the socket's thread, few enough to hold in memory. */
+    /** How many messages gRPC may read ahead: enough to hide the handoff from the socket thread, but few enough to hold in memory. */
     private static final int READ_AHEAD = 4;
 
-    /** Answers that may be due before reading pauses. */
+    /** Reading pauses at this many outstanding responses. */
     private static final int MAX_IN_FLIGHT = 1024;
 
     private final ServerCall<ProduceStreamRequest, ProduceStreamResponse> call;
@@ -40,7 +40,7 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
     private final Runnable stop = this::stop;
 
     private int inFlight;
-    private int owed; // messages that gRPC will be asked for when there is room
+    private int owed; // messages to request from gRPC once there is room
     private @Nullable Status end; // how to end once nothing is in flight
     private Metadata trailers = new Metadata();
     private boolean closed;
@@ -141,7 +141,7 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
         askForMore();
     }
 
-    /** A client that does not take its answers gets no more requests read. */
+    /** Stops reading requests from a client that is not reading its responses. */
     private void askForMore() {
         if (owed > 0 && !closed && inFlight < MAX_IN_FLIGHT && call.isReady()) {
             call.request(owed);

@@ -19,11 +19,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells by the first byte of a connection who is to serve it, as this is the port that every user of Kafka types: a request of Kafka's
- * protocol begins with its size, of which the first byte is 0, and a connection of HTTP/2 with a "P". TLS has a first byte of its own.
+ * Routes a connection by its first byte, because this is the port that Kafka users know. A Kafka request starts with its size, whose first
+ * byte is 0, HTTP/2 starts with "P", and TLS has its own first byte.
  *
- * <p>gRPC greets as soon as it is given a connection, so until then what serves it is kept out of the pipeline. After the first byte nothing is left
- * of this handler.
+ * <p>gRPC sends its greeting as soon as it gets a connection, so its handlers are kept out of the pipeline until then. This handler removes
+ * itself after the first byte.
  */
 final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
     private static final int SETTINGS = 4;
@@ -39,7 +39,7 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
     private @Nullable Future<?> silence;
     private boolean isRefused;
 
-    /** To be put into the pipeline of a connection that is not registered yet, right behind its guard. */
+    /** Must be added directly after the guard, before the connection is registered. */
     ProtocolSwitch(
             BiConsumer<AcceptedChannel, ByteBuf> kafka,
             Handshakes handshakes,
@@ -53,7 +53,7 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
         this.timeoutSeconds = timeoutSeconds;
     }
 
-    /** Handlers are told in their order that they were added: one that is removed here never hears of the connection. */
+    /** Handlers are notified in order that they were added, so one that is removed here never sees the connection. */
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         grpc = context.pipeline().removeLast();
@@ -91,7 +91,7 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
         MessageCounter.install(channel, connection, budget);
     }
 
-    /** Whether the port has a place for a client without TLS. */
+    /** Whether the port has a slot for a plaintext client. */
     private boolean enterAnonymously() {
         try {
             if (connection.admission().isStranger()) {
@@ -109,7 +109,10 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
         end(context);
     }
 
-    /** Sends empty SETTINGS, and GOAWAY with the reason (RFC 9113). The client closes, or the time-out: a reset would lose the reason. */
+    /**
+     * Sends empty SETTINGS and a GOAWAY with the reason (RFC 9113). Closing is left to the client or the timeout, because a reset would
+     * lose the reason.
+     */
     private void refuse(ChannelHandlerContext context) {
         isRefused = true;
         byte[] reason = Failures.NEEDS_TLS.getBytes(UTF_8);
@@ -141,7 +144,7 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Who leaves without a word is nobody to report. */
+    /** A client that disconnects without sending anything is not worth logging. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var _ = context.close();

@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Bounds the bytes that a port has read and that no request in progress has taken over. gRPC bounds only one message and the calls of one
+ * Limits the bytes that a port has read but not yet handed to a request. gRPC limits only the size of one message and the calls per
  * connection.
  *
- * <p>Each user has a limit, and all users together have a higher one. Beyond a limit, connections are not read. Only the connection that
- * has waited longest for the end of a message may exceed the limit, by one message, so that honest senders finish in turns. Nobody
- * waits for a connection that sends slowly or has stalled. When a connection has not been read for {@link #TIMEOUT}, the connections
- * that hold most lose calls. A connection that holds little is always read.
+ * <p>There is a limit per user and a higher one for all users together, and reading pauses above either. Only the connection that has
+ * waited longest to complete a message may exceed the limit, by one message, so that well-behaved senders finish in turn. Nobody waits for
+ * a slow or stalled connection. Once a connection has been paused for {@link #TIMEOUT}, calls are reset on the connections that hold the
+ * most. A connection that holds little is never paused.
  *
- * <p>Threading: safe for use by several threads; nothing waits. Below the limit of one user, no lock is taken.
+ * <p><b>Threading.</b> Thread-safe and non-blocking. No lock is taken below the per-user limit.
  */
 final class ReceiveBudget {
     static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -29,12 +29,12 @@ final class ReceiveBudget {
     /** Heartbeats, commits and fetches must not wait for large appends. */
     static final int ALWAYS_READ_BYTES = 64 << 10;
 
-    /** A connection is slow when it is read from one sweep to the next, but sends less than this and completes no message. */
+    /** A connection is slow if, while unpaused between two sweeps, it sends less than this and completes no message. */
     private static final int SLOW_BYTES = 1 << 20;
 
     private static final long NO_TURN = -1;
 
-    /** What the budget needs of a connection. No method may block. */
+    /** The operations that the budget needs from a connection. None may block. */
     interface Connection {
         String user();
 
@@ -43,7 +43,7 @@ final class ReceiveBudget {
 
         void resume();
 
-        /** Resets calls that hold at least so many bytes, and logs the reason. */
+        /** Resets calls that together hold at least this many bytes, and logs the reason. */
         void resetCalls(long bytes, String why);
     }
 
@@ -55,16 +55,16 @@ final class ReceiveBudget {
     private final AtomicLong turns = new AtomicLong();
     private final Set<Account> accounts = ConcurrentHashMap.newKeySet();
 
-    /** Since when each connection is not read. Guarded by this. */
+    /** When each paused connection was paused. Guarded by this. */
     private final Map<Account, Long> paused = new LinkedHashMap<>();
 
     private volatile boolean mayHavePaused;
 
     /**
-     * Makes an empty budget. One user alone cannot reach the limit of the port.
+     * Creates an empty budget, whose overall limit no single user can reach.
      *
-     * @param bytes twice the limit of one user
-     * @param messageBytes the largest message
+     * @param bytes twice the per-user limit
+     * @param messageBytes the maximum message size
      */
     ReceiveBudget(long bytes, long messageBytes, LongSupplier nanos) {
         userBytes = bytes / 2;
@@ -88,7 +88,7 @@ final class ReceiveBudget {
         return total.get() > userBytes / 8;
     }
 
-    /** Makes room when a connection has been paused for too long. The owner of the port calls this about once a second. */
+    /** Frees memory if a connection has been paused for too long. Called about once per second. */
     synchronized void sweep() {
         accounts.removeIf(account -> account.isClosed && account.held.get() == 0);
         accounts.forEach(Account::checkSpeed);
@@ -107,7 +107,7 @@ final class ReceiveBudget {
     }
 
     private synchronized void pauseUnlessItFits(Account account) {
-        mayHavePaused = true; // before the bytes are summed up, so that no release is missed
+        mayHavePaused = true; // before summing the bytes, so that no release is missed
         if (!paused.containsKey(account) && !new Usage().mayRead(account)) {
             paused.put(account, nanos.getAsLong());
             account.turnAtSweep = NO_TURN;
@@ -135,13 +135,13 @@ final class ReceiveBudget {
         private final Connection connection;
         private final AtomicLong held = new AtomicLong();
 
-        /** Lower for the connection that has waited longer for the end of a message. */
+        /** Lower for the connection that has waited longer to complete a message. */
         private volatile long turn;
 
         /** The last turn in which the connection was slow. */
         private volatile long slowTurn = NO_TURN;
 
-        /** The turn at the last sweep, if the connection has been read ever since. Guarded by the budget, as is the next field. */
+        /** The turn at the last sweep, if the connection has not been paused since. This and the next field are guarded by the budget. */
         private long turnAtSweep = NO_TURN;
 
         private long heldAtSweep;
@@ -158,7 +158,7 @@ final class ReceiveBudget {
             }
         }
 
-        /** Counts bytes that a message has unfolded to. False when there is no room; the bytes are counted in either case. */
+        /** Counts a message's decompressed bytes. Returns false if there is no room, but counts them either way. */
         boolean unfolded(long bytes) {
             return add(bytes) <= userBytes || held.get() <= ALWAYS_READ_BYTES || new Usage().hasRoom(this);
         }
@@ -186,7 +186,7 @@ final class ReceiveBudget {
             }
         }
 
-        /** Only while others wait: connections that all count as slow would not take turns. */
+        /** Checks only while others are waiting, because connections that all counted as slow would not take turns. */
         private void checkSpeed() {
             long present = turn;
             long bytes = held.get();
@@ -197,7 +197,7 @@ final class ReceiveBudget {
             heldAtSweep = bytes;
         }
 
-        /** The connection has ended. Its calls may hold bytes for a moment longer. */
+        /** Records that the connection has closed. Its calls may hold bytes a little longer. */
         void close() {
             isClosed = true;
         }
@@ -205,7 +205,7 @@ final class ReceiveBudget {
 
     private record Holding(Account account, long bytes, long turn) {}
 
-    /** What all connections hold at one moment. A connection's user changes with its login, so no sums are kept. */
+    /** A snapshot of all connections' usage. No running totals are kept, because a connection's user changes when it logs in. */
     private final class Usage {
         final Group all = new Group(portBytes, "all users combined");
         final Map<String, Group> byUser = new HashMap<>();
@@ -263,7 +263,7 @@ final class ReceiveBudget {
             return bytes <= limit + messageBytes;
         }
 
-        /** Takes from the connections that hold most, and returns how many bytes it has asked for. */
+        /** Resets calls on the connections that hold the most, and returns the number of bytes requested. */
         long shrinkBy(long excess) {
             holdings.sort(Comparator.comparingLong(Holding::bytes).reversed());
             long asked = 0;

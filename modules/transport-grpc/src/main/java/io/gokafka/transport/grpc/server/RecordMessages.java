@@ -4,7 +4,7 @@ import io.gokafka.api.record.Record;
 import io.gokafka.transport.grpc.codec.Batches;
 import io.gokafka.transport.grpc.proto.ConsumeResponse;
 
-/** Cuts records into messages, as a compressed batch may unfold to many. For one thread. */
+/** Splits records into messages, because a compressed batch may need several. Not thread-safe. */
 final class RecordMessages {
     private final ConsumeRead read;
     private final ConsumeSink sink;
@@ -14,7 +14,7 @@ final class RecordMessages {
     private long sent;
     private long next;
 
-    /** @param offset where the stream is */
+    /** @param offset the stream's current position */
     RecordMessages(long offset, ConsumeRead read, ConsumeSink sink) throws InterruptedException {
         this.read = read;
         this.sink = sink;
@@ -24,17 +24,17 @@ final class RecordMessages {
         next = offset;
     }
 
-    /** Where the stream is when all that was added is sent. */
+    /** The stream's position once everything added has been sent. */
     long next() {
         return next;
     }
 
-    /** Where the stream is. */
+    /** The stream's current position. */
     long sent() {
         return sent;
     }
 
-    /** Adds the next record; false if the message before it could not be sent: then this is of no more use. */
+    /** Adds the next record. Returns false if the previous message could not be sent, after which this object must not be used. */
     boolean add(Record record) throws InterruptedException {
         io.gokafka.transport.grpc.proto.Record written = Batches.write(record);
         int bytes = written.getSerializedSize();
@@ -47,12 +47,12 @@ final class RecordMessages {
         return true;
     }
 
-    /** There are no more records before this offset. */
+    /** Skips to an offset, before which there are no more records. */
     void skipTo(long offset) {
         next = Math.max(next, offset);
     }
 
-    /** Sends what was added, also if only the position has moved. */
+    /** Sends the pending records, even if only the position has moved. */
     boolean flush() throws InterruptedException {
         if (next > sent) {
             if (!sink.send(message.setNextOffset(next).build())) {

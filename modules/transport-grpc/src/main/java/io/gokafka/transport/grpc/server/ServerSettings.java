@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings of the server's end.
+ * The server's settings.
  *
- * @param listeners that of {@code grpc-addr} first, then the named ones
- * @param maxConnections connections at a time
- * @param maxCallsPerConnection calls at a time, streams included
- * @param maxInFlightBytes memory of all requests in progress, and as much of all answers, and twice as much of consume streams
- * @param maxFetchBytes bytes of batches in one answer
- * @param drainTimeout what requests in progress get at the end
+ * @param listeners the {@code grpc-addr} listener, followed by the named ones
+ * @param maxConnections the limit on concurrent connections
+ * @param maxCallsPerConnection the limit on concurrent calls, including streams
+ * @param maxInFlightBytes the memory for requests in progress; responses get the same amount, and consume streams twice as much
+ * @param maxFetchBytes the maximum size of the batches in one response
+ * @param drainTimeout how long requests in progress may take during shutdown
  */
 public record ServerSettings(
         List<Listener> listeners,
@@ -105,7 +105,7 @@ public record ServerSettings(
         return settings.get(ADVERTISED_ADDR).equals(AutoAddress.SETTING);
     }
 
-    /** Reads them. */
+    /** Reads the settings from a configuration. */
     public static ServerSettings of(Settings settings) {
         Optional<HostPort> advertised = isAdvertisedAutomatically(settings)
                 ? Optional.of(new HostPort(AutoAddress.HOST, 0))

@@ -9,11 +9,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of one listener, which end with it.
+ * A listener's threads, which stop with it.
  *
- * @param accepting takes connections
- * @param reading moves bytes
- * @param calls carries out requests: a virtual thread each, so it may wait
+ * @param accepting accepts connections
+ * @param reading reads and writes sockets
+ * @param calls runs each request on a virtual thread, so that it may block
  */
 record ServerThreads(EventLoopGroup accepting, EventLoopGroup reading, ExecutorService calls) implements AutoCloseable {
     static ServerThreads start() {
@@ -28,7 +28,7 @@ record ServerThreads(EventLoopGroup accepting, EventLoopGroup reading, ExecutorS
                 threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
     }
 
-    /** Calls first: they still have an end to send. */
+    /** Stops the calls first, because they still have a status to send. */
     @Override
     public void close() {
         calls.shutdown();

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** The services of the API: one handler an rpc, grouped by the service that the rpc belongs to. */
+/** The API's services, with one handler per RPC. */
 final class Services {
     private final Requests broker;
     private final ProduceMapping produce;

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Carries out one kind of request, a call each, on the call's own virtual thread, which waits for the answer.
+ * Handles one type of unary request on the call's own virtual thread, which waits for the response.
  *
- * @param <T> the kind of request
- * @param <R> the answer
- * @param <Q> the request's message
- * @param <A> the answer's message
+ * @param <T> the request type
+ * @param <R> the response type
+ * @param <Q> the request message
+ * @param <A> the response message
  */
 final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Message, A extends Message>
         implements ServerCalls.UnaryMethod<Q, A> {
@@ -45,7 +45,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
     @Override
     public void invoke(Q message, StreamObserver<A> observer) {
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
-        call.setOnCancelHandler(() -> {}); // an answer that no one waits for is dropped rather than refused
+        call.setOnCancelHandler(() -> {}); // silently drop a response that nobody is waiting for
         try (Reservation _ = limits.requests().reserve(weight(message))) {
             CurrentCall.get().bytes().takenOver();
             if (drain.hasBegun()) {
@@ -57,7 +57,9 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
         }
     }
 
-    /** Small requests pass even when appends have taken all memory: heartbeats and commits must not wait for them. */
+    /**
+     * Small requests are admitted even when produce requests hold all the memory, because heartbeats and commits must not wait for them.
+     */
     private static long weight(Message message) {
         int bytes = message.getSerializedSize();
         return bytes > SMALL ? bytes : 0;
@@ -82,7 +84,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
         Context context = Context.current();
         context.addListener(gone, Runnable::run);
         if (request instanceof Fetch || request instanceof ShareFetch) {
-            drain.onBegin(giveUp); // it may wait for long; all others end by themselves
+            drain.onBegin(giveUp); // it may wait for a long time, whereas all other requests finish on their own
         }
         try {
             answer(Answers.await(answer), call);
@@ -92,7 +94,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
         }
     }
 
-    /** A slow client gets small answers: they take memory until it has taken them. */
+    /** Gives a slow client small responses, because they hold memory until it has read them. */
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch
     private Request<R> limited(T request) {
         if (request instanceof ShareFetch fetch) {

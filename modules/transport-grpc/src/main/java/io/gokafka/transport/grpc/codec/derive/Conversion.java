@@ -3,9 +3,9 @@ package io.gokafka.transport.grpc.codec.derive;
 import java.util.function.Function;
 
 /**
- * Converts a value in both directions. Safe for use by several threads.
+ * Converts a value in both directions. Thread-safe.
  *
- * @param writer from the Java value to the value that protobuf holds
+ * @param writer converts the Java value to the protobuf value
  * @param reader the reverse; throws {@link IllegalArgumentException} for bad input
  */
 public record Conversion(Function<Object, Object> writer, Function<Object, Object> reader) {
@@ -21,7 +21,7 @@ public record Conversion(Function<Object, Object> writer, Function<Object, Objec
         return reader.apply(value);
     }
 
-    /** Writes with this conversion first, and reads with this conversion last. */
+    /** Chains two conversions: this one runs first when writing, and last when reading. */
     Conversion then(Conversion next) {
         return new Conversion(writer.andThen(next.writer), reader.compose(next.reader));
     }

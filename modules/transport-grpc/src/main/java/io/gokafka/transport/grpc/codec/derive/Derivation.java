@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Matches a Java type with a protobuf message, as the package's comment describes. Safe for use by several threads.
+ * Matches a Java type to a protobuf message, as described in the package comment. Thread-safe.
  *
- * <p>A type that does not fit its message is a defect. Each method then throws {@link IllegalStateException}, which says what to change.
+ * <p>A type that does not fit its message is a bug, for which each method throws an {@link IllegalStateException} that says what to change.
  */
 public final class Derivation {
     private static final Map<Class<?>, JavaType> SCALARS = Map.of(
@@ -35,7 +35,7 @@ public final class Derivation {
 
     private final Rules rules;
 
-    /** Derives with rules that no longer change. */
+    /** The rules must not be modified afterward. */
     public Derivation(Rules rules) {
         this.rules = rules;
     }
@@ -212,7 +212,7 @@ public final class Derivation {
         return snake.toString();
     }
 
-    /** The fields of a message that have no component yet. */
+    /** The fields of a message that are not yet matched to a component. */
     private static final class FreeFields {
         private final String message;
         private final Map<String, Field> free = new LinkedHashMap<>();

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Java's enums as protobuf's enums, and as strings. */
+/** Converts Java enums to protobuf enums and to strings. */
 public final class Enums {
     private Enums() {}
 
     /**
-     * The constant of a name, in upper or lower case.
+     * Looks up a constant by its uppercase or lowercase name.
      *
-     * @throws IllegalArgumentException when the enum has no such constant
+     * @throws IllegalArgumentException if there is no such constant
      */
     public static <E> E constant(Class<E> type, String name) {
         for (E constant : type.getEnumConstants()) {
@@ -55,7 +55,7 @@ public final class Enums {
         });
     }
 
-    @SuppressWarnings("EnumOrdinal") // the index of an array that was filled from the same enum
+    @SuppressWarnings("EnumOrdinal") // indexes an array built from the same enum
     private static int ordinal(Object constant) {
         return ((Enum<?>) constant).ordinal();
     }

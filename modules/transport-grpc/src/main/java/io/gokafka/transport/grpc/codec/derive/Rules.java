@@ -10,9 +10,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What names and types alone do not say: further types, and components that differ from their fields.
+ * What cannot be derived from names and types alone: additional types, and components that differ from their fields.
  *
- * <p><b>Threading.</b> One thread adds all rules. After that, several threads may derive conversions.
+ * <p><b>Threading.</b> One thread adds all the rules, after which any thread may derive conversions.
  */
 public final class Rules {
     private final Map<Class<?>, Substitute> substitutes = new HashMap<>();
@@ -22,7 +22,7 @@ public final class Rules {
     private final Map<String, Substitute> componentSubstitutes = new HashMap<>();
     private final Set<String> inlined = new HashSet<>();
 
-    /** Starts without rules. */
+    /** Creates an empty rule set. */
     public Rules() {}
 
     /** Sends every value of a type as another type. The reader throws {@link IllegalArgumentException} for bad input. */
@@ -31,7 +31,7 @@ public final class Rules {
         return this;
     }
 
-    /** Sends one component as another type, or with a check. */
+    /** Sends one component as another type, or validates it. */
     public Rules send(Class<? extends Record> type, String component, Substitute as) {
         componentSubstitutes.put(checkedKey(type, component), as);
         return this;
@@ -43,19 +43,19 @@ public final class Rules {
         return this;
     }
 
-    /** The component is a record without a message of its own: its components are fields of the enclosing message. */
+    /** Flattens a record component into the fields of the enclosing message. */
     public Rules inline(Class<? extends Record> type, String component) {
         inlined.add(checkedKey(type, component));
         return this;
     }
 
-    /** What is read when a field of this type is not set. Without this rule, protobuf's default value is converted. */
+    /** The value of an unset field of this type. Without this rule, protobuf's default value is converted. */
     public <J> Rules whenAbsent(Class<J> type, Supplier<J> value) {
         whenAbsent.put(type, value);
         return this;
     }
 
-    /** What is read for an unspecified or unknown enum constant, given protobuf's name. Without this rule, the constant is refused. */
+    /** The value of an unspecified or unknown enum constant, given its protobuf name. Without this rule, the constant is rejected. */
     public <E extends Enum<E>> Rules whenUnknown(Class<E> type, Function<String, E> value) {
         whenUnknown.put(type, value);
         return this;
@@ -89,7 +89,7 @@ public final class Rules {
         return type.getName() + "." + component;
     }
 
-    /** A rule with a misspelled name would be ignored, and a check of the input with it. */
+    /** Checks the name, because a misspelled rule would be silently ignored, along with its validation. */
     private static String checkedKey(Class<?> type, String component) {
         if (Arrays.stream(type.getRecordComponents())
                 .noneMatch(each -> each.getName().equals(component))) {

@@ -5,10 +5,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The place of one Java value in a message: one field, or several fields for a record.
+ * Where one Java value goes in a message: one field, or several for a record.
  *
  * @param writer sets the fields
- * @param reader returns the value of the fields
+ * @param reader reads the value from the fields
  */
 record Slot(BiConsumer<Object, Message.Builder> writer, Function<Message, Object> reader) {
     /** The conversion to a message that has only this slot. */
@@ -22,7 +22,7 @@ record Slot(BiConsumer<Object, Message.Builder> writer, Function<Message, Object
                 message -> reader.apply((Message) message));
     }
 
-    /** The same place, for a value that is converted before it is written. */
+    /** The same slot, for a value that is converted before it is written. */
     Slot after(Conversion first) {
         return new Slot((value, message) -> writer.accept(first.write(value), message), reader.andThen(first.reader()));
     }

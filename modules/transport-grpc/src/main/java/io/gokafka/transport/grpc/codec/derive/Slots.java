@@ -19,7 +19,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** The kinds of slots: the code that runs for each message. {@link Derivation} chooses among them, once for each type. */
+/** The slot implementations, which run for every message. {@link Derivation} chooses among them once per type. */
 final class Slots {
     private Slots() {}
 
@@ -29,7 +29,7 @@ final class Slots {
                 message -> conversion.read(message.getField(field)));
     }
 
-    /** Always writes the field. A field that is not set is read as a value of the supplier. */
+    /** Always writes the field, and reads an unset field as the supplier's value. */
     static Slot orElse(FieldDescriptor field, Conversion conversion, Supplier<?> absent) {
         Slot plain = plain(field, conversion);
         return new Slot(
@@ -37,7 +37,7 @@ final class Slots {
                 message -> message.hasField(field) ? plain.reader().apply(message) : absent.get());
     }
 
-    /** One value, such as -1, stands for a field that is not set. */
+    /** Maps one value, such as -1, to an unset field. */
     static Slot unsetFor(Object absent, FieldDescriptor field, Conversion conversion) {
         return new Slot(
                 (value, message) -> {
@@ -92,9 +92,9 @@ final class Slots {
     }
 
     /**
-     * A map as repeated entries. A key that comes twice is refused.
+     * A map encoded as repeated entries. Duplicate keys are rejected.
      *
-     * @param keyName what the refusal calls a key
+     * @param keyName what the error calls a key
      */
     static Slot map(Field field, Slot key, Slot value, String keyName) {
         FieldDescriptor entries = field.descriptor();
@@ -168,7 +168,7 @@ final class Slots {
         }
     }
 
-    /** A record's constructor refuses bad input with an exception that the sender must see. */
+    /** Unwraps the exception with which a record's constructor rejects bad input, so that the sender sees it. */
     private static RuntimeException unwrapped(ReflectiveOperationException e) {
         Throwable thrown = e instanceof InvocationTargetException ? e.getCause() : e;
         if (thrown instanceof Error error) {
