@@ -4,6 +4,7 @@ import io.gokafka.api.security.Admission;
 import io.gokafka.api.security.CpuThreads;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Session;
+import io.gokafka.common.time.Deadline;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +24,7 @@ final class ClientConnection implements HttpRequest.Peer {
     private static final CpuThreads CPU = new CpuThreads("HTTP requests");
 
     /** A probe never logs in, so its connection is ended with {@code Connection: close} well before the guard would drop it. */
-    private static final long PROBE_NANOS = PortLimits.LOGIN_TIME.dividedBy(2).toNanos();
+    private static final Duration PROBE_TIME = PortLimits.LOGIN_TIME.dividedBy(2);
 
     private static final int PROBE_BYTES = PortLimits.BYTES_BEFORE_LOGIN / 3;
 
@@ -33,7 +34,7 @@ final class ClientConnection implements HttpRequest.Peer {
     private final SocketChannel channel;
     private final Admission admission;
     private final HeaderLines lines = new HeaderLines();
-    private final long acceptedNanos = System.nanoTime();
+    private final Deadline probeDeadline = Deadline.in(PROBE_TIME);
     private final AtomicLong bytes = new AtomicLong(); // since the last authenticated request
     private volatile @Nullable SSLEngine tls;
     private volatile String user = "";
@@ -42,7 +43,7 @@ final class ClientConnection implements HttpRequest.Peer {
     // Guarded by this.
     private Closeable socket;
     private @Nullable Thread worker;
-    private long deadlineNanos = acceptedNanos + HttpLimits.HEAD_TIME.toNanos();
+    private Deadline deadline = Deadline.in(HttpLimits.HEAD_TIME);
     private int queuedSteps;
     private boolean isLoggedIn;
     private boolean isClosed;
@@ -98,7 +99,7 @@ final class ClientConnection implements HttpRequest.Peer {
         admission.readHandshake(() -> {
             synchronized (this) {
                 queuedSteps--;
-                deadlineNanos += System.nanoTime() - queuedNanos;
+                deadline = new Deadline(deadline.nanos() + System.nanoTime() - queuedNanos);
             }
             step.run();
         });
@@ -161,14 +162,12 @@ final class ClientConnection implements HttpRequest.Peer {
     }
 
     private synchronized void mustGoOnWithin(Duration time) {
-        deadlineNanos = System.nanoTime() + time.toNanos();
+        deadline = Deadline.in(time);
     }
 
     /** Whether the connection may stay open after the current response. */
     boolean mayStay() {
-        return admission.isStranger()
-                ? System.nanoTime() - acceptedNanos < PROBE_NANOS && bytes.get() < PROBE_BYTES
-                : port.hasRoomForIdle();
+        return admission.isStranger() ? !probeDeadline.passed() && bytes.get() < PROBE_BYTES : port.hasRoomForIdle();
     }
 
     /**
@@ -179,7 +178,7 @@ final class ClientConnection implements HttpRequest.Peer {
         boolean hasEnded = byCertificate.flatMap(Session::ended).isPresent();
         boolean isOverdue;
         synchronized (this) {
-            isOverdue = worker == null && queuedSteps == 0 && (hasEnded || System.nanoTime() - deadlineNanos > 0);
+            isOverdue = worker == null && queuedSteps == 0 && (hasEnded || deadline.passed());
         }
         if (isOverdue) {
             close();

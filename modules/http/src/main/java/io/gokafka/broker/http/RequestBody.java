@@ -2,6 +2,7 @@ package io.gokafka.broker.http;
 
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.common.time.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -97,13 +98,12 @@ final class RequestBody {
     }
 
     private void readAll(Consumer<ByteBuffer> taker) {
-        long deadline = System.nanoTime() + HttpLimits.TRANSFER_TIME.toNanos();
+        Deadline deadline = Deadline.in(HttpLimits.TRANSFER_TIME);
         while (!isRead) {
             isBegun = true;
             CountDownLatch more = client.compute(() -> readAvailable(taker));
             try {
-                if (!more.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-                        || (!isRead && System.nanoTime() - deadline > 0)) {
+                if (!more.await(deadline.remainingNanos(), TimeUnit.NANOSECONDS) || (!isRead && deadline.passed())) {
                     throw broken(
                             "the request body was not received within " + HttpLimits.TRANSFER_TIME.toSeconds() + " s");
                 }

@@ -2,6 +2,7 @@ package io.gokafka.consensus.stack;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.security.Security;
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -47,9 +48,9 @@ public final class PeerCalls {
     }
 
     private static boolean awaitGreeting(PeerListener listener, Duration atMost) throws InterruptedException {
-        long deadline = System.nanoTime() + atMost.toNanos();
+        Deadline deadline = Deadline.in(atMost);
         while (true) {
-            Optional<Socket> caller = listener.accept(Duration.ofNanos(deadline - System.nanoTime()));
+            Optional<Socket> caller = listener.accept(deadline.remaining());
             if (caller.isEmpty() || greets(caller.get())) {
                 return caller.isPresent();
             }

@@ -1,5 +1,6 @@
 package io.gokafka.consensus.stack;
 
+import io.gokafka.common.time.Deadline;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Set;
@@ -36,17 +37,17 @@ final class PeerHandshakes {
      * when both brokers connect at once, the peer may close this connection in favour of its own, which is not ready yet.
      */
     void allowFor(SocketAddress peer) throws InterruptedException {
-        long deadline = System.nanoTime() + ALLOWANCE.toNanos();
+        Deadline deadline = Deadline.in(ALLOWANCE);
         for (Handshake handshake : underWay) {
             if (handshake.peer().equals(peer) && succeeds(handshake.end(), deadline)) {
-                TimeUnit.NANOSECONDS.sleep(deadline - System.nanoTime());
+                TimeUnit.NANOSECONDS.sleep(deadline.remainingNanos());
             }
         }
     }
 
-    private static boolean succeeds(Future<?> handshake, long deadline) throws InterruptedException {
+    private static boolean succeeds(Future<?> handshake, Deadline deadline) throws InterruptedException {
         try {
-            handshake.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            handshake.get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
             return true;
         } catch (ExecutionException | TimeoutException _) {
             return false;

@@ -3,11 +3,13 @@ package io.gokafka.transport.grpc.client;
 import io.gokafka.api.HostPort;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
+import io.gokafka.common.time.Deadline;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChannelSlot {
     /** Calls within this time of a failed attempt fail with it, so that many callers do not cause a storm of attempts. */
-    private static final long MIN_NANOS_BETWEEN_ATTEMPTS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(20);
 
     /** How often a silent peer is pinged while calls are waiting for it. This is gRPC's minimum. */
     private static final int KEEPALIVE_SECONDS = 10;
@@ -32,7 +34,7 @@ final class ChannelSlot {
     private final ClientSettings settings;
     private final ClientThreads threads;
     private @Nullable ManagedChannel channel;
-    private long made;
+    private Deadline nextAttempt = Deadline.in(Duration.ZERO);
 
     ChannelSlot(HostPort address, ClientSettings settings, ClientThreads threads) {
         this.address = address;
@@ -54,13 +56,12 @@ final class ChannelSlot {
         }
         ManagedChannel fresh = open();
         channel = fresh;
-        made = System.nanoTime();
+        nextAttempt = Deadline.in(BETWEEN_ATTEMPTS);
         return fresh;
     }
 
     private boolean hasFailed(ManagedChannel known) {
-        return known.getState(false) == ConnectivityState.TRANSIENT_FAILURE
-                && System.nanoTime() - made > MIN_NANOS_BETWEEN_ATTEMPTS;
+        return known.getState(false) == ConnectivityState.TRANSIENT_FAILURE && nextAttempt.passed();
     }
 
     private ManagedChannel open() {

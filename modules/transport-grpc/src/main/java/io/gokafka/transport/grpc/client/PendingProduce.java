@@ -3,6 +3,7 @@ package io.gokafka.transport.grpc.client;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.Failure;
 import io.gokafka.api.request.Produce;
+import io.gokafka.common.time.Deadline;
 import io.gokafka.transport.grpc.codec.Mappings;
 import io.gokafka.transport.grpc.proto.ProduceRequest;
 import io.gokafka.transport.grpc.proto.ProduceStreamResponse;
@@ -11,13 +12,12 @@ import java.util.concurrent.CompletableFuture;
 /** A produce request that is waiting for its response. */
 final class PendingProduce {
     private final ProduceRequest message;
-    private final long expiresAt;
+    private final Deadline deadline;
     private final CompletableFuture<Produce.Result> answer = new CompletableFuture<>();
 
     PendingProduce(Produce produce) {
         message = Mappings.PRODUCE.write(produce);
-        expiresAt = System.nanoTime()
-                + Mappings.PRODUCE.timeout(produce, produce.timeout()).toNanos();
+        deadline = Deadline.in(Mappings.PRODUCE.timeout(produce, produce.timeout()));
     }
 
     ProduceRequest message() {
@@ -28,8 +28,8 @@ final class PendingProduce {
         return answer;
     }
 
-    boolean isExpired(long now) {
-        return now - expiresAt > 0;
+    boolean isExpired() {
+        return deadline.passed();
     }
 
     void complete(ProduceStreamResponse response) {

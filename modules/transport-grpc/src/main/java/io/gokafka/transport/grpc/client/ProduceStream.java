@@ -142,10 +142,9 @@ final class ProduceStream extends ClientCall.Listener<ProduceStreamResponse> {
     private void expire() {
         List<PendingProduce> lost = new ArrayList<>();
         List<PendingProduce> never = new ArrayList<>();
-        long now = System.nanoTime();
         synchronized (this) {
-            sent.values().removeIf(p -> p.isExpired(now) && lost.add(p));
-            unsent.removeIf(p -> p.isExpired(now) && never.add(p));
+            sent.values().removeIf(p -> p.isExpired() && lost.add(p));
+            unsent.removeIf(p -> p.isExpired() && never.add(p));
         }
         String reason = who + " did not respond in time";
         lost.forEach(p -> p.fail(Failure.of(ErrorCode.INDETERMINATE, reason)));

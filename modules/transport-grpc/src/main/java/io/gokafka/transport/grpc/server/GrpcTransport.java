@@ -9,6 +9,7 @@ import io.gokafka.api.transport.AcceptedConnection;
 import io.gokafka.api.transport.AutoAddress;
 import io.gokafka.api.transport.Transport;
 import io.gokafka.api.transport.TransportContext;
+import io.gokafka.common.time.Deadline;
 import io.gokafka.transport.grpc.codec.ProduceMapping;
 import io.grpc.Server;
 import java.net.InetSocketAddress;
@@ -132,10 +133,10 @@ public final class GrpcTransport implements Transport {
     public void close() {
         servers.forEach(Server::shutdown);
         drain.begin();
-        long deadline = System.nanoTime() + drainTimeout.toNanos();
+        Deadline deadline = Deadline.in(drainTimeout);
         try {
             for (Server server : servers) {
-                if (!server.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                if (!server.awaitTermination(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
                     LOG.log(System.Logger.Level.WARNING, "Aborting in-flight requests on {0}", boundAddress());
                     server.shutdownNow().awaitTermination(CUT_OFF_SECONDS, TimeUnit.SECONDS);
                 }

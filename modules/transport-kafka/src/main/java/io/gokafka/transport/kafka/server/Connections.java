@@ -7,6 +7,7 @@ import io.gokafka.api.security.PortGuard;
 import io.gokafka.api.security.PortLimits;
 import io.gokafka.api.security.Security;
 import io.gokafka.api.tls.CryptoThreads;
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -158,10 +159,10 @@ final class Connections {
 
     /** Waits for all connections to end, and returns whether they did. */
     boolean awaitEnd(Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.in(timeout);
         boolean all = true;
         for (Connection connection : open) {
-            all &= connection.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()));
+            all &= connection.awaitEnd(deadline.remaining());
         }
         return all;
     }

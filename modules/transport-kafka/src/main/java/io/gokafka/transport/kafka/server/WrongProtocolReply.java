@@ -5,6 +5,7 @@ import io.gokafka.api.HostPort;
 import io.gokafka.api.request.DescribeBroker;
 import io.gokafka.api.request.RequestContext;
 import io.gokafka.api.request.Requests;
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger.Level;
@@ -84,7 +85,7 @@ final class WrongProtocolReply {
     }
 
     static void awaitEnd(Socket socket) throws IOException {
-        long deadline = System.nanoTime() + LISTENING.toNanos();
+        Deadline deadline = Deadline.in(LISTENING);
         byte[] rest = new byte[16 << 10];
         int dropped = 0;
         InputStream in = socket.getInputStream();
@@ -96,7 +97,7 @@ final class WrongProtocolReply {
                 return;
             }
             dropped += count;
-            left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            left = TimeUnit.NANOSECONDS.toMillis(deadline.remainingNanos());
         }
     }
 

@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.source.SourceException;
+import io.gokafka.common.time.Deadline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -159,9 +160,9 @@ final class Cluster {
         }
         List<HostPort> candidates = candidates();
         int first = Math.max(0, candidates.indexOf(preferred));
-        long deadline = System.nanoTime() + connections.settings().timeout().toNanos();
+        Deadline deadline = Deadline.in(connections.settings().timeout());
         List<SourceException> failures = new ArrayList<>();
-        for (int i = 0; i < candidates.size() && (i == 0 || System.nanoTime() - deadline < 0); i++) {
+        for (int i = 0; i < candidates.size() && (i == 0 || !deadline.passed()); i++) {
             try {
                 return question.apply(candidates.get((first + i) % candidates.size()));
             } catch (SourceException e) {

@@ -2,6 +2,7 @@ package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
 import io.gokafka.api.source.SourceException;
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -30,7 +31,7 @@ final class Connections implements AutoCloseable {
         T run(BrokerConnection connection) throws IOException;
     }
 
-    private record Failure(SourceException why, long until) {}
+    private record Failure(SourceException why, Deadline until) {}
 
     private record Expected(String clusterId, SourceException.Reason otherwise) {}
 
@@ -138,8 +139,7 @@ final class Connections implements AutoCloseable {
         if (closed || Thread.currentThread().isInterrupted()) {
             throw new SourceException.NoAnswer("the connection to the source was closed locally");
         }
-        long now = System.nanoTime();
-        failures.values().removeIf(failure -> now - failure.until() >= 0);
+        failures.values().removeIf(failure -> failure.until().passed());
         Failure recent = failures.get(broker);
         if (recent != null) {
             throw recent.why();
@@ -152,7 +152,7 @@ final class Connections implements AutoCloseable {
     private synchronized SourceException failed(BrokerConnection connection, SourceException why) {
         release(connection, false);
         Duration pause = why instanceof SourceException.Refused ? AFTER_REFUSAL : AFTER_NO_ANSWER;
-        failures.put(connection.address(), new Failure(why, System.nanoTime() + pause.toNanos()));
+        failures.put(connection.address(), new Failure(why, Deadline.in(pause)));
         return why;
     }
 

@@ -7,6 +7,7 @@ import io.gokafka.api.source.Fetched;
 import io.gokafka.api.source.Outcome;
 import io.gokafka.api.source.SourceException;
 import io.gokafka.api.source.SourceReader;
+import io.gokafka.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,8 +58,8 @@ final class KafkaReader implements SourceReader {
     private final Map<HostPort, Integer> fetchesUnderWay = new HashMap<>();
     private final Set<TopicPartition> recentlyWanted = new HashSet<>();
     private boolean isLookingUp;
-    private long lookedUpAt = System.nanoTime() - BETWEEN_LOOKUPS.toNanos();
-    private long refreshedAt = System.nanoTime();
+    private Deadline nextLookup = Deadline.in(Duration.ZERO);
+    private Deadline nextRefresh = Deadline.in(MAX_ROUTE_AGE);
     private long round;
 
     KafkaReader(Cluster cluster, Runnable onClose) {
@@ -68,7 +69,7 @@ final class KafkaReader implements SourceReader {
 
     @Override
     public Map<TopicPartition, Fetched> fetch(Map<TopicPartition, Position> positions, int maxBytes, Duration maxWait) {
-        long deadline = System.nanoTime() + Math.max(maxWait.toNanos(), MIN_WAIT.toNanos());
+        Deadline deadline = Deadline.in(maxWait.compareTo(MIN_WAIT) > 0 ? maxWait : MIN_WAIT);
         Map<TopicPartition, Fetched> result = new HashMap<>();
         recentlyWanted.addAll(positions.keySet());
         Event event = events.poll();
@@ -77,7 +78,7 @@ final class KafkaReader implements SourceReader {
                 switch (event) {
                     case LookedUp done -> learn(done, positions, result);
                     case Answered done -> take(done, positions, result);
-                    case Closed _ -> deadline = System.nanoTime();
+                    case Closed _ -> deadline = Deadline.in(Duration.ZERO);
                 }
             }
             lookUp(positions, result);
@@ -86,7 +87,7 @@ final class KafkaReader implements SourceReader {
                 return result;
             }
             try {
-                event = events.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                event = events.poll(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -100,10 +101,9 @@ final class KafkaReader implements SourceReader {
         if (isLookingUp) {
             return;
         }
-        long now = System.nanoTime();
         Set<TopicPartition> partitions = new HashSet<>();
-        if (now - refreshedAt > MAX_ROUTE_AGE.toNanos()) {
-            refreshedAt = now;
+        if (nextRefresh.passed()) {
+            nextRefresh = Deadline.in(MAX_ROUTE_AGE);
             forgetUnwanted();
             cluster.preferAnother();
             partitions.addAll(routes.keySet());
@@ -113,7 +113,7 @@ final class KafkaReader implements SourceReader {
                 .forEach(partitions::add);
         if (!partitions.isEmpty()) {
             isLookingUp = true;
-            Duration pause = BETWEEN_LOOKUPS.minusNanos(now - lookedUpAt);
+            Duration pause = nextLookup.remaining();
             start(() -> new LookedUp(partitions, attempt(() -> layoutAfter(pause, partitions))));
         }
     }
@@ -137,7 +137,7 @@ final class KafkaReader implements SourceReader {
     /** A partition keeps its existing route unless the new one is newer. Its next fetch will reveal a wrong route. */
     private void learn(LookedUp done, Map<TopicPartition, Position> positions, Map<TopicPartition, Fetched> result) {
         isLookingUp = false;
-        lookedUpAt = System.nanoTime();
+        nextLookup = Deadline.in(BETWEEN_LOOKUPS);
         boolean hasFailures = false;
         for (TopicPartition partition : done.partitions()) {
             try {
