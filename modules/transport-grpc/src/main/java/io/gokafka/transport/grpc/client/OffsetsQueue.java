@@ -168,7 +168,7 @@ final class OffsetsQueue {
 
     private static void complete(Waiting one, ListOffsetsOutcome outcome) {
         if (outcome.hasResult()) {
-            one.answer().complete(Mappings.LIST_OFFSETS.readAnswer(outcome.getResult()));
+            one.answer().complete(Mappings.LIST_OFFSETS.readResponse(outcome.getResult()));
         } else {
             one.answer().completeExceptionally(Failures.read(outcome.getError()).toException());
         }

@@ -34,7 +34,7 @@ final class PendingProduce {
 
     void complete(ProduceStreamResponse response) {
         switch (response.getOutcomeCase()) {
-            case RESULT -> answer.complete(Mappings.PRODUCE.readAnswer(response.getResult()));
+            case RESULT -> answer.complete(Mappings.PRODUCE.readResponse(response.getResult()));
             case ERROR -> fail(io.gokafka.transport.grpc.codec.Failures.read(response.getError()));
             case OUTCOME_NOT_SET ->
                 fail(Failure.of(

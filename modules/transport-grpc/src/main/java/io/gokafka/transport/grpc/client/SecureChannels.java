@@ -37,10 +37,10 @@ final class SecureChannels {
     }
 
     /** Fails a call before it is sent, because HTTP/2's own error for an oversized header is unhelpful. */
-    private static final class RefusedCall<Q, A> extends ClientCall<Q, A> {
+    private static final class RejectedCall<Q, A> extends ClientCall<Q, A> {
         private final Failure why;
 
-        RefusedCall(Failure why) {
+        RejectedCall(Failure why) {
             this.why = why;
         }
 
@@ -69,7 +69,7 @@ final class SecureChannels {
             try {
                 Headers.checkAuthorization(value);
             } catch (RequestException e) {
-                return new RefusedCall<>(e.failure());
+                return new RejectedCall<>(e.failure());
             }
             return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
                 @Override

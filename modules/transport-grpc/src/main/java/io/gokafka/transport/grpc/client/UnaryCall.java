@@ -34,7 +34,7 @@ final class UnaryCall<T extends Request<R>, R extends Response, Q extends Messag
     private final Mapping<T, R, Q, A> mapping;
     private final T request;
     private final String who;
-    private final Departure departure = new Departure();
+    private final SendTracker departure = new SendTracker();
     private final CompletableFuture<R> answer = new CompletableFuture<>();
     private @Nullable A message;
 
@@ -86,7 +86,7 @@ final class UnaryCall<T extends Request<R>, R extends Response, Q extends Messag
             return;
         }
         try {
-            answer.complete(mapping.readAnswer(received));
+            answer.complete(mapping.readResponse(received));
         } catch (RuntimeException e) {
             answer.completeExceptionally(
                     Failure.of(ErrorCode.INTERNAL, who + " sent a response that cannot be decoded: " + e.getMessage())

@@ -55,13 +55,13 @@ final class DerivedMapping<T extends Request<R>, R extends Response, Q extends M
 
     @Override
     @SuppressWarnings("unchecked") // derived for this message
-    public A writeAnswer(R answer) {
+    public A writeResponse(R answer) {
         return (A) conversions().answer().write(answer);
     }
 
     @Override
     @SuppressWarnings("unchecked") // derived for the response type
-    public R readAnswer(A message) {
+    public R readResponse(A message) {
         return (R) conversions().answer().read(message);
     }
 
@@ -79,7 +79,8 @@ final class DerivedMapping<T extends Request<R>, R extends Response, Q extends M
         Conversions known = derived;
         if (known == null) {
             known = new Conversions(
-                    derive(type, method.getRequestMarshaller()), derive(answerType(), method.getResponseMarshaller()));
+                    derive(type, method.getRequestMarshaller()),
+                    derive(responseType(), method.getResponseMarshaller()));
             derived = known;
         }
         return known;
@@ -90,7 +91,7 @@ final class DerivedMapping<T extends Request<R>, R extends Response, Q extends M
         return MappingRules.DERIVATION.message(record, Objects.requireNonNull(prototype));
     }
 
-    private Type answerType() {
+    private Type responseType() {
         for (Type implemented : type.getGenericInterfaces()) {
             if (implemented instanceof ParameterizedType request
                     && request.getRawType().equals(Request.class)) {

@@ -78,7 +78,7 @@ public final class Failures {
         if (tls.isPresent()) {
             return Failure.of(ErrorCode.UNAUTHENTICATED, tls.get());
         }
-        Optional<String> otherProtocol = OtherProtocols.recognise(status, who);
+        Optional<String> otherProtocol = OtherProtocols.recognize(status, who);
         if (otherProtocol.isPresent()) {
             return Failure.of(ErrorCode.UNSUPPORTED, otherProtocol.get());
         }

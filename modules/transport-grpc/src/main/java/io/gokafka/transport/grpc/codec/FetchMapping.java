@@ -56,7 +56,7 @@ final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, F
     }
 
     @Override
-    public FetchResponse writeAnswer(Fetch.Result answer) {
+    public FetchResponse writeResponse(Fetch.Result answer) {
         return FetchResponse.newBuilder()
                 .addAllPartitions(
                         answer.partitions().stream().map(FetchMapping::write).toList())
@@ -64,7 +64,7 @@ final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, F
     }
 
     @Override
-    public Fetch.Result readAnswer(FetchResponse message) {
+    public Fetch.Result readResponse(FetchResponse message) {
         return new Fetch.Result(
                 message.getPartitionsList().stream().map(FetchMapping::read).toList());
     }
@@ -80,7 +80,7 @@ final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, F
                 .setPartition(partition.partition())
                 .setOffset(partition.offset())
                 .setMaxBytes(partition.maxBytes());
-        Terms.present(partition.term()).ifPresent(message::setTerm);
+        OptionalNumbers.present(partition.term()).ifPresent(message::setTerm);
         return message.build();
     }
 
@@ -90,7 +90,7 @@ final class FetchMapping implements Mapping<Fetch, Fetch.Result, FetchRequest, F
                 partition.getPartition(),
                 partition.getOffset(),
                 partition.getMaxBytes(),
-                Terms.read(partition.hasTerm(), partition.getTerm()));
+                OptionalNumbers.read(partition.hasTerm(), partition.getTerm()));
     }
 
     private static FetchedPartition write(Fetch.PartitionResult result) {

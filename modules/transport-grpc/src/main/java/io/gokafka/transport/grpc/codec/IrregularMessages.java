@@ -34,7 +34,7 @@ final class IrregularMessages {
             case ListOffsets.Query.EarliestPendingUpload() -> message.setEdge(Edge.EDGE_EARLIEST_PENDING_UPLOAD);
             case ListOffsets.Query.AtTime(long timestamp) -> message.setTimestampMs(timestamp);
         }
-        Terms.present(request.term()).ifPresent(message::setTerm);
+        OptionalNumbers.present(request.term()).ifPresent(message::setTerm);
         return message.build();
     }
 
@@ -49,7 +49,7 @@ final class IrregularMessages {
                 message.getTopic(),
                 message.getPartition(),
                 query,
-                Terms.read(message.hasTerm(), message.getTerm()),
+                OptionalNumbers.read(message.hasTerm(), message.getTerm()),
                 TransactionValues.read(message.getIsolation()));
     }
 

@@ -29,10 +29,10 @@ public interface Mapping<T extends Request<R>, R extends Response, Q extends Mes
     T read(Q message);
 
     /** Encodes a response. The message may share memory with it. */
-    A writeAnswer(R answer);
+    A writeResponse(R answer);
 
     /** Decodes a response, which may share memory with the message. */
-    R readAnswer(A message);
+    R readResponse(A message);
 
     /** Whether the request is idempotent. If so, a lost response is reported as UNAVAILABLE, and otherwise as INDETERMINATE. */
     default boolean isRepeatable() {

@@ -20,7 +20,7 @@ final class OtherProtocols {
     private OtherProtocols() {}
 
     /** The message for the user; empty if the server may well be a broker. */
-    static Optional<String> recognise(Status status, String who) {
+    static Optional<String> recognize(Status status, String who) {
         String all = texts(status);
         Matcher goodbye = GOODBYE.matcher(all);
         if (goodbye.find()) {

@@ -63,20 +63,20 @@ public final class ProduceMapping implements Mapping<Produce, Produce.Result, Pr
     }
 
     @Override
-    public ProduceResponse writeAnswer(Produce.Result answer) {
+    public ProduceResponse writeResponse(Produce.Result answer) {
         ProduceResponse.Builder message = ProduceResponse.newBuilder()
                 .setBaseOffset(answer.baseOffset())
                 .setLogStartOffset(answer.logStartOffset());
-        Terms.present(answer.appendTime()).ifPresent(message::setAppendTimeMs);
+        OptionalNumbers.present(answer.appendTime()).ifPresent(message::setAppendTimeMs);
         return message.build();
     }
 
     @Override
-    public Produce.Result readAnswer(ProduceResponse message) {
+    public Produce.Result readResponse(ProduceResponse message) {
         return new Produce.Result(
                 message.getBaseOffset(),
                 message.getLogStartOffset(),
-                Terms.read(message.hasAppendTimeMs(), message.getAppendTimeMs()));
+                OptionalNumbers.read(message.hasAppendTimeMs(), message.getAppendTimeMs()));
     }
 
     @Override

@@ -96,7 +96,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
                 return bytes;
             }
             byte[] start = stream.readNBytes(CHEAP_TO_UNFOLD);
-            call.bytes().unfoldedTo(start.length);
+            call.bytes().decompressedTo(start.length);
             return start.length < CHEAP_TO_UNFOLD
                     ? start
                     : onCpuThreads(call, () -> readRest(start, stream, most, call));
@@ -108,7 +108,7 @@ final class BoundedMarshaller<M extends Message> implements MethodDescriptor.Mar
     private static byte[] readRest(byte[] start, InputStream stream, int most, CurrentCall call) {
         try {
             byte[] rest = stream.readNBytes(most - start.length + 1);
-            call.bytes().unfoldedTo((long) start.length + rest.length);
+            call.bytes().decompressedTo((long) start.length + rest.length);
             byte[] all = Arrays.copyOf(start, checked(start.length + rest.length, most));
             System.arraycopy(rest, 0, all, start.length, rest.length);
             return all;

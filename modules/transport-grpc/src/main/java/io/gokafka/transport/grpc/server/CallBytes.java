@@ -52,13 +52,13 @@ final class CallBytes {
     }
 
     /** Records the decompressed size of the message being parsed. Throws {@link RequestException} if there is no room for it. */
-    synchronized void unfoldedTo(long bytes) {
+    synchronized void decompressedTo(long bytes) {
         long more = bytes - sizeOfLastParsed;
         if (more > 0 && !hasEnded) {
             sizeOfLastParsed = bytes;
             parsed += more;
             held += more;
-            if (!account.unfolded(more)) {
+            if (!account.decompressed(more)) {
                 throw new RequestException(
                         ErrorCode.OVERLOADED,
                         "in-flight requests are using all the memory that grpc-max-in-flight-bytes allows: try again later");

@@ -60,11 +60,11 @@ final class Callers implements ServerInterceptor {
             Session session = session(login, headers.get(Headers.AUTHORIZATION), text(remote));
             withoutRights = admission.filter(Admission::isWithoutRights);
             if (withoutRights.isPresent()) {
-                CallsWithoutRights.awaitTurn(withoutRights.get());
+                UnprivilegedCalls.awaitTurn(withoutRights.get());
             }
             caller = new RequestContext(Headers.clientId(headers), text(remote)).with(session);
         } catch (RequestException | InterruptedException e) {
-            Failure failure = Answers.failure(e);
+            Failure failure = Responses.failure(e);
             call.close(Failures.status(failure), Failures.trailers(failure));
             if (login != null) {
                 login.refused();
@@ -72,7 +72,7 @@ final class Callers implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         CurrentCall.get().begin(call, admission);
-        Context context = AnswerPace.in(
+        Context context = ResponsePace.in(
                 Context.current()
                         .withValues(
                                 CALLER,
@@ -82,7 +82,7 @@ final class Callers implements ServerInterceptor {
                 call.getAttributes());
         ServerCall.Listener<Q> listener =
                 CurrentCall.get().releasingAtEnd(Contexts.interceptCall(context, call, headers, next));
-        return withoutRights.isPresent() ? new CallsWithoutRights<>(listener, withoutRights.get()) : listener;
+        return withoutRights.isPresent() ? new UnprivilegedCalls<>(listener, withoutRights.get()) : listener;
     }
 
     /** Ignores a password that was sent without TLS. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionLogin {
     /** A connection loses its slot after this many consecutive rejected calls. Reconnecting means queuing for a handshake. */
-    private static final int MAX_REFUSALS = 64;
+    private static final int MAX_REJECTIONS = 64;
 
     private final Logins logins;
     private final SSLSession tls;
@@ -64,8 +64,8 @@ final class ConnectionLogin {
 
     /** Records a call that failed authentication. */
     void refused() {
-        if (refusals.incrementAndGet() > MAX_REFUSALS) {
-            admission().expel("more than " + MAX_REFUSALS + " calls failed authentication");
+        if (refusals.incrementAndGet() > MAX_REJECTIONS) {
+            admission().expel("more than " + MAX_REJECTIONS + " calls failed authentication");
         }
     }
 }

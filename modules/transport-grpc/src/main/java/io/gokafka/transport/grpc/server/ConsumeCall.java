@@ -58,7 +58,7 @@ final class ConsumeCall implements Runnable {
             call.onCompleted();
         } catch (InterruptedException | RuntimeException e) {
             if (!call.isCancelled()) { // otherwise nobody is listening, and the server may already be gone
-                call.onError(Failures.toStatus(Answers.failure(e)));
+                call.onError(Failures.toStatus(Responses.failure(e)));
             }
         } finally {
             drain.forget(stop);
@@ -89,7 +89,7 @@ final class ConsumeCall implements Runnable {
     /** A separate method, so that no local variable retains the data while we wait for the client. */
     private void poll(ConsumePosition position, ConsumeOutbox outbox) throws InterruptedException {
         Fetch.Result polled = ask(plan.fetch(position.offset()));
-        try (ConsumeRead read = ConsumeRead.of(polled, limits.reads(), position.unfolding())) {
+        try (ConsumeRead read = ConsumeRead.of(polled, limits.reads(), position.decompressionBytes())) {
             position.advance(read, outbox);
         }
     }
@@ -99,7 +99,7 @@ final class ConsumeCall implements Runnable {
         CompletableFuture<R> answer = broker.submit(request, caller);
         gate.waitingFor(answer);
         try {
-            return Answers.await(answer);
+            return Responses.await(answer);
         } catch (RequestException e) {
             gate.failIfClosed(); // report why the stream ended, rather than the cancellation
             throw e;

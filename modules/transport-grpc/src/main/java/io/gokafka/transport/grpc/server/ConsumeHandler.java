@@ -27,7 +27,7 @@ final class ConsumeHandler implements ServerCalls.ServerStreamingMethod<ConsumeR
         try {
             plan = ConsumePlan.of(message, limits.maxFetchBytes());
         } catch (RuntimeException e) {
-            observer.onError(Failures.toStatus(Answers.unreadable(e)));
+            observer.onError(Failures.toStatus(Responses.unreadable(e)));
             return;
         }
         ServerCallStreamObserver<ConsumeResponse> call = (ServerCallStreamObserver<ConsumeResponse>) observer;

@@ -23,10 +23,10 @@ final class ConsumePosition {
     private static final long UNKNOWN = -1;
 
     /** The maximum decompressed size of a batch. A stream holds one such batch at a time. */
-    private static final int MAX_UNFOLDED = 32 << 20;
+    private static final int MAX_DECOMPRESSED = 32 << 20;
 
     /** Nearly all batches decompress to less than this, so more is reserved only after a batch has needed it. */
-    private static final int USUALLY_UNFOLDED = 4 << 20;
+    private static final int TYPICAL_DECOMPRESSED = 4 << 20;
 
     private final ConsumePlan plan;
     private Optional<UUID> topicId = Optional.empty();
@@ -50,11 +50,11 @@ final class ConsumePosition {
     }
 
     /** The memory that the next batch may need for decompression. */
-    int unfolding() {
+    int decompressionBytes() {
         if (!plan.records()) {
             return 0;
         }
-        return unfoldsToMuch ? MAX_UNFOLDED : USUALLY_UNFOLDED;
+        return unfoldsToMuch ? MAX_DECOMPRESSED : TYPICAL_DECOMPRESSED;
     }
 
     /** Advances past the fetched data, message by message, for as long as they can be sent. The messages share its memory. */
@@ -132,7 +132,7 @@ final class ConsumePosition {
             }
             boolean isForReaders = !aborted.contains(batch) && !batch.isControl();
             Optional<Iterator<RawRecord>> records =
-                    isForReaders ? unfolded(batch, read) : Optional.of(Collections.emptyIterator());
+                    isForReaders ? decompressed(batch, read) : Optional.of(Collections.emptyIterator());
             if (records.isEmpty()) {
                 return true;
             }
@@ -159,12 +159,12 @@ final class ConsumePosition {
     }
 
     /** A batch's records; empty if they need more memory than was reserved, in which case the next poll reserves more. */
-    private Optional<Iterator<RawRecord>> unfolded(RecordBatch batch, ConsumeRead read) {
+    private Optional<Iterator<RawRecord>> decompressed(RecordBatch batch, ConsumeRead read) {
         try {
-            RawRecords records = RawRecords.of(batch, unfolding());
+            RawRecords records = RawRecords.of(batch, decompressionBytes());
             int size = batch.compression() == Compression.NONE ? 0 : records.sizeInBytes();
-            unfoldsToMuch = size > USUALLY_UNFOLDED;
-            read.needsOnly(Math.max(size, USUALLY_UNFOLDED));
+            unfoldsToMuch = size > TYPICAL_DECOMPRESSED;
+            read.needsOnly(Math.max(size, TYPICAL_DECOMPRESSED));
             return Optional.of(records.iterator());
         } catch (InvalidBatchException e) {
             if (unfoldsToMuch) {

@@ -23,16 +23,16 @@ record ConsumeRead(Fetch.PartitionResult polled, ByteBuffer batches, Reservation
     /**
      * Copies the batches once memory is available, and always closes the response.
      *
-     * @param unfolding the memory that a batch may need for decompression
+     * @param decompressionBytes the memory that a batch may need for decompression
      */
-    static ConsumeRead of(Fetch.Result answer, MemoryBudget budget, int unfolding) {
+    static ConsumeRead of(Fetch.Result answer, MemoryBudget budget, int decompressionBytes) {
         try (answer) {
             Fetch.PartitionResult polled = answer.partitions().getFirst();
             if (polled.failure().isPresent()) {
                 throw polled.failure().get().toException();
             }
             int size = polled.records().size();
-            Reservation memory = budget.reserve(size == 0 ? 0 : (long) size + unfolding, MEMORY_TIMEOUT);
+            Reservation memory = budget.reserve(size == 0 ? 0 : (long) size + decompressionBytes, MEMORY_TIMEOUT);
             try {
                 return new ConsumeRead(polled, polled.records().toBuffer(), memory);
             } catch (RuntimeException e) {
@@ -48,8 +48,8 @@ record ConsumeRead(Fetch.PartitionResult polled, ByteBuffer batches, Reservation
     }
 
     /** Shrinks the reservation for decompression, once a batch's actual size is known. */
-    void needsOnly(int unfolding) {
-        memory.shrinkTo((long) batches.remaining() + unfolding);
+    void needsOnly(int decompressionBytes) {
+        memory.shrinkTo((long) batches.remaining() + decompressionBytes);
     }
 
     /** A message builder with the time of this read. */

@@ -112,7 +112,7 @@ final class Listening {
                 .addStreamTracerFactory(new CurrentCall.ForEachCall())
                 .withChildOption(ChannelOption.TCP_NODELAY, true)
                 .executor(threads.calls())
-                .addTransportFilter(new AnswerPace.Filter())
+                .addTransportFilter(new ResponsePace.Filter())
                 .addTransportFilter(handshakes)
                 .intercept(new Callers(security))
                 .intercept(openCalls)

@@ -55,17 +55,17 @@ final class ManyOffsetsHandler implements ServerCalls.UnaryMethod<ListManyOffset
         try {
             return broker.submit(Mappings.LIST_OFFSETS.read(request), caller);
         } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(Answers.unreadable(e).toException());
+            return CompletableFuture.failedFuture(Responses.unreadable(e).toException());
         }
     }
 
     private static ListOffsetsOutcome outcome(CompletableFuture<ListOffsets.Result> answer) {
         ListOffsetsOutcome.Builder outcome = ListOffsetsOutcome.newBuilder();
         try {
-            return outcome.setResult(Mappings.LIST_OFFSETS.writeAnswer(Answers.await(answer)))
+            return outcome.setResult(Mappings.LIST_OFFSETS.writeResponse(Responses.await(answer)))
                     .build();
         } catch (InterruptedException | RuntimeException e) {
-            return outcome.setError(Failures.write(Answers.failure(e))).build();
+            return outcome.setError(Failures.write(Responses.failure(e))).build();
         }
     }
 }

@@ -85,7 +85,7 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
             if (share != null) {
                 share.close();
             }
-            answered(failed(message.getCorrelation(), Answers.failure(e)));
+            answered(failed(message.getCorrelation(), Responses.failure(e)));
         }
         CurrentCall.get().bytes().takenOver();
         readOn();
@@ -103,7 +103,7 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
         try {
             return produce.read(message.getRequest());
         } catch (RuntimeException e) {
-            throw Answers.unreadable(e).toException();
+            throw Responses.unreadable(e).toException();
         }
     }
 
@@ -111,11 +111,11 @@ final class ProduceStreamCall extends ServerCall.Listener<ProduceStreamRequest> 
             long correlation, Produce.@Nullable Result result, @Nullable Throwable error) {
         if (result == null) {
             return failed(
-                    correlation, Answers.failure(error == null ? new IllegalStateException("no response") : error));
+                    correlation, Responses.failure(error == null ? new IllegalStateException("no response") : error));
         }
         return ProduceStreamResponse.newBuilder()
                 .setCorrelation(correlation)
-                .setResult(Mappings.PRODUCE.writeAnswer(result))
+                .setResult(Mappings.PRODUCE.writeResponse(result))
                 .build();
     }
 

@@ -159,7 +159,7 @@ final class ReceiveBudget {
         }
 
         /** Counts a message's decompressed bytes. Returns false if there is no room, but counts them either way. */
-        boolean unfolded(long bytes) {
+        boolean decompressed(long bytes) {
             return add(bytes) <= userBytes || held.get() <= ALWAYS_READ_BYTES || new Usage().hasRoom(this);
         }
 

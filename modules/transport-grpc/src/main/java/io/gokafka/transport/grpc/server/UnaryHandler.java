@@ -53,7 +53,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
             }
             carryOut(message, call);
         } catch (InterruptedException | RuntimeException e) {
-            call.onError(Failures.toStatus(Answers.failure(e)));
+            call.onError(Failures.toStatus(Responses.failure(e)));
         }
     }
 
@@ -69,7 +69,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
         try {
             return mapping.read(message);
         } catch (RuntimeException e) {
-            throw Answers.unreadable(e).toException();
+            throw Responses.unreadable(e).toException();
         }
     }
 
@@ -87,7 +87,7 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
             drain.onBegin(giveUp); // it may wait for a long time, whereas all other requests finish on their own
         }
         try {
-            answer(Answers.await(answer), call);
+            answer(Responses.await(answer), call);
         } finally {
             context.removeListener(gone);
             drain.forget(giveUp);
@@ -98,17 +98,17 @@ final class UnaryHandler<T extends Request<R>, R extends Response, Q extends Mes
     @SuppressWarnings("unchecked") // a fetch is replaced by a fetch
     private Request<R> limited(T request) {
         if (request instanceof ShareFetch fetch) {
-            return (Request<R>) fetch.atMost(AnswerPace.current().limit(limits.answers()));
+            return (Request<R>) fetch.atMost(ResponsePace.current().limit(limits.answers()));
         }
         return request instanceof Fetch fetch
-                ? (Request<R>) fetch.atMost(AnswerPace.current().limit(limits.answers()))
+                ? (Request<R>) fetch.atMost(ResponsePace.current().limit(limits.answers()))
                 : request;
     }
 
     private void answer(R answer, ServerCallStreamObserver<A> call) throws InterruptedException {
-        try (AnswerMemory held = AnswerMemory.of(answer, limits.answers())) {
+        try (ResponseMemory held = ResponseMemory.of(answer, limits.answers())) {
             held.untilSent(call);
-            call.onNext(mapping.writeAnswer(answer)); // serialized when this returns
+            call.onNext(mapping.writeResponse(answer)); // serialized when this returns
             call.onCompleted();
         }
     }

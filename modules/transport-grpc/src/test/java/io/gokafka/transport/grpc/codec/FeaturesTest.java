@@ -31,10 +31,10 @@ final class FeaturesTest {
                 0,
                 List.of(new Feature(Feature.LEVEL, 0, 3, 2), new Feature("group.version", 1, 1, 1)));
         var mapping = new DerivedMapping<>(DescribeBroker.class, ClusterGrpc.getDescribeBrokerMethod());
-        var message = mapping.writeAnswer(told);
-        assertEquals(told, mapping.readAnswer(message));
+        var message = mapping.writeResponse(told);
+        assertEquals(told, mapping.readResponse(message));
         var old = message.toBuilder().clearFeatures().build();
-        assertEquals(Optional.empty(), mapping.readAnswer(old).feature(Feature.LEVEL));
+        assertEquals(Optional.empty(), mapping.readResponse(old).feature(Feature.LEVEL));
     }
 
     @Test

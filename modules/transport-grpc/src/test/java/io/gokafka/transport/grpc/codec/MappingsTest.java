@@ -99,9 +99,9 @@ final class MappingsTest {
 
             R answer = (R) random.answer(mapping.type());
             A returned = mapping.method()
-                    .parseResponse(
-                            new ByteArrayInputStream(mapping.writeAnswer(answer).toByteArray()));
-            assertEquals(RandomRequests.comparable(answer), RandomRequests.comparable(mapping.readAnswer(returned)));
+                    .parseResponse(new ByteArrayInputStream(
+                            mapping.writeResponse(answer).toByteArray()));
+            assertEquals(RandomRequests.comparable(answer), RandomRequests.comparable(mapping.readResponse(returned)));
         }
     }
 
@@ -195,11 +195,11 @@ final class MappingsTest {
         DescribeGroupResponse.Builder answer = DescribeGroupResponse.newBuilder()
                 .setState(GroupState.GROUP_STATE_EMPTY)
                 .setTypeValue(99);
-        assertEquals(GroupType.CONSUMER, mapping.readAnswer(answer.build()).type());
+        assertEquals(GroupType.CONSUMER, mapping.readResponse(answer.build()).type());
         answer.setStateValue(99);
         assertEquals(
                 "a group has an unrecognized state: UNRECOGNIZED",
-                assertThrows(IllegalArgumentException.class, () -> mapping.readAnswer(answer.build()))
+                assertThrows(IllegalArgumentException.class, () -> mapping.readResponse(answer.build()))
                         .getMessage());
     }
 

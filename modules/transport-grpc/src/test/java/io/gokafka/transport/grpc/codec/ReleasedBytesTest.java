@@ -160,8 +160,9 @@ final class ReleasedBytesTest {
         assertEquals(requestHex, HexFormat.of().formatHex(mapping.write(request).toByteArray()));
         assertEquals(request, mapping.read(mapping.method().parseRequest(bytes(requestHex))));
         assertEquals(
-                answerHex, HexFormat.of().formatHex(mapping.writeAnswer(answer).toByteArray()));
-        assertEquals(answer, mapping.readAnswer(mapping.method().parseResponse(bytes(answerHex))));
+                answerHex,
+                HexFormat.of().formatHex(mapping.writeResponse(answer).toByteArray()));
+        assertEquals(answer, mapping.readResponse(mapping.method().parseResponse(bytes(answerHex))));
     }
 
     private static InputStream bytes(String hex) {

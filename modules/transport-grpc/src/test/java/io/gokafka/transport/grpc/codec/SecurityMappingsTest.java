@@ -26,8 +26,8 @@ class SecurityMappingsTest {
                 QuotaEntity.ofIp("10.0.0.1"),
                 Map.of(QuotaType.CONNECTION_CREATION_RATE, 3.0)));
         var mapping = new DerivedMapping<>(DescribeQuotas.class, SecurityGrpc.getDescribeQuotasMethod());
-        var message = mapping.writeAnswer(all);
-        assertEquals(all, mapping.readAnswer(message));
+        var message = mapping.writeResponse(all);
+        assertEquals(all, mapping.readResponse(message));
         assertEquals(
                 List.of(Map.of("producer_byte_rate", 1.0)),
                 message.getQuotasList().stream().map(EntityQuotas::getLimitsMap).toList());
@@ -43,7 +43,7 @@ class SecurityMappingsTest {
                 false,
                 Map.of(stored.mechanism(), Base64.getEncoder().encodeToString(stored.salt())));
         var mapping = new DerivedMapping<>(DescribeUsers.class, SecurityGrpc.getDescribeUsersMethod());
-        DescribeUsers.User read = mapping.readAnswer(mapping.writeAnswer(new DescribeUsers.Result(List.of(sent))))
+        DescribeUsers.User read = mapping.readResponse(mapping.writeResponse(new DescribeUsers.Result(List.of(sent))))
                 .users()
                 .getFirst();
         assertEquals(List.of(stored), read.credentialsOf("pencil"));

@@ -112,7 +112,7 @@ class GrpcFuzzTest {
     }
 
     private static <A extends Message> Response answer(Mapping<?, ?, ?, A> mapping, InputStream message) {
-        return mapping.readAnswer(mapping.method().parseResponse(message));
+        return mapping.readResponse(mapping.method().parseResponse(message));
     }
 
     private static <T extends Request<R>, R extends Response> byte[] input(
@@ -122,7 +122,7 @@ class GrpcFuzzTest {
 
     @SuppressWarnings("unchecked") // a sample has the answer to its request
     private static <R extends Response> byte[] answerInput(Mapping<?, R, ?, ?> mapping, Response answer) {
-        return input(mapping, mapping.writeAnswer((R) answer));
+        return input(mapping, mapping.writeResponse((R) answer));
     }
 
     private static byte[] input(Mapping<?, ?, ?, ?> mapping, Message message) {

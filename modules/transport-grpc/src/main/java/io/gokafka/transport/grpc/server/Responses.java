@@ -9,10 +9,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /** Waits for the broker's responses, and converts its exceptions to failures for the client. */
-final class Answers {
-    private static final System.Logger LOG = System.getLogger(Answers.class.getName());
+final class Responses {
+    private static final System.Logger LOG = System.getLogger(Responses.class.getName());
 
-    private Answers() {}
+    private Responses() {}
 
     /** Waits for the response, and throws {@link RequestException} if the request failed. */
     static <R> R await(CompletableFuture<R> answer) throws InterruptedException {

@@ -7,11 +7,11 @@ import io.grpc.ServerCall;
 import java.time.Duration;
 
 /** Throttles the calls and messages of a user who has no permissions at all, and charges that user for the work. */
-final class CallsWithoutRights<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
+final class UnprivilegedCalls<Q> extends ForwardingServerCallListener.SimpleForwardingServerCallListener<Q> {
     private final Admission admission;
     private boolean hasTurn = true; // the call's own turn covers its first message
 
-    CallsWithoutRights(ServerCall.Listener<Q> call, Admission admission) {
+    UnprivilegedCalls(ServerCall.Listener<Q> call, Admission admission) {
         super(call);
         this.admission = admission;
     }

@@ -12,17 +12,17 @@ import java.time.Duration;
  *
  * <p>Thread-safe. If two responses finish at once, either may set the size.
  */
-final class AnswerPace {
+final class ResponsePace {
     /** The connection attribute. */
-    static final Attributes.Key<AnswerPace> OF_CONNECTION = Attributes.Key.create("gokafka-answer-pace");
+    static final Attributes.Key<ResponsePace> OF_CONNECTION = Attributes.Key.create("gokafka-answer-pace");
 
     private static final int FIRST = 256 << 10;
     private static final int MIN_BYTES = 64 << 10;
     private static final int GROWTH = 4;
     private static final long MOMENT_NANOS = Duration.ofMillis(500).toNanos();
 
-    private static final Context.Key<AnswerPace> OF_CALL =
-            Context.keyWithDefault("gokafka-answer-pace", new AnswerPace());
+    private static final Context.Key<ResponsePace> OF_CALL =
+            Context.keyWithDefault("gokafka-answer-pace", new ResponsePace());
 
     private volatile int limit = FIRST;
 
@@ -30,18 +30,18 @@ final class AnswerPace {
     static final class Filter extends ServerTransportFilter {
         @Override
         public Attributes transportReady(Attributes connection) {
-            return connection.toBuilder().set(OF_CONNECTION, new AnswerPace()).build();
+            return connection.toBuilder().set(OF_CONNECTION, new ResponsePace()).build();
         }
     }
 
     /** Adds the connection's pace to a context, for {@link #current}. */
     static Context in(Context context, Attributes connection) {
-        AnswerPace pace = connection.get(OF_CONNECTION);
+        ResponsePace pace = connection.get(OF_CONNECTION);
         return pace == null ? context : context.withValue(OF_CALL, pace);
     }
 
     /** The pace of the current call's connection. */
-    static AnswerPace current() {
+    static ResponsePace current() {
         return OF_CALL.get();
     }
 

@@ -5,7 +5,7 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
 /** Tracks whether a call has reached a connection. If not, the broker cannot have received it. */
-final class Departure extends ClientStreamTracer.Factory {
+final class SendTracker extends ClientStreamTracer.Factory {
     private volatile boolean left;
 
     boolean hasLeft() {

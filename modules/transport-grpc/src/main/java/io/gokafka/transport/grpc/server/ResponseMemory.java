@@ -10,23 +10,23 @@ import io.grpc.stub.ServerCallStreamObserver;
  * The memory held by a response: its slices until it is serialized, and its reservation until the peer has read it. Only fetch responses
  * are large enough to count.
  */
-final class AnswerMemory implements AutoCloseable {
+final class ResponseMemory implements AutoCloseable {
     private final Runnable closeSlices;
     private final Reservation share;
     private final long bytes;
     private boolean handedOver;
 
-    private AnswerMemory(Runnable closeSlices, Reservation share, long bytes) {
+    private ResponseMemory(Runnable closeSlices, Reservation share, long bytes) {
         this.closeSlices = closeSlices;
         this.share = share;
         this.bytes = bytes;
     }
 
     /** Reserves memory for a response, or closes the response if none is available. */
-    static AnswerMemory of(Response answer, MemoryBudget budget) {
+    static ResponseMemory of(Response answer, MemoryBudget budget) {
         long bytes = answer.slices().stream().mapToLong(LogSlice::size).sum();
         try {
-            return new AnswerMemory(answer::closeSlices, budget.reserve(bytes), bytes);
+            return new ResponseMemory(answer::closeSlices, budget.reserve(bytes), bytes);
         } catch (RuntimeException e) {
             answer.closeSlices();
             throw e;
@@ -36,7 +36,7 @@ final class AnswerMemory implements AutoCloseable {
     /** Ties the reservation to the call, which releases it however it ends. */
     void untilSent(ServerCallStreamObserver<?> call) {
         handedOver = true;
-        AnswerPace pace = AnswerPace.current();
+        ResponsePace pace = ResponsePace.current();
         long begun = System.nanoTime();
         Runnable taken = () -> {
             if (bytes > 0) {
