@@ -1,9 +1,11 @@
 package io.gokafka.storage.file;
 
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -30,9 +32,9 @@ final class LinuxSync implements FileSystemSync {
     /** A sync also flushes the dirty pages of other programs. An SSD writes this much in a fraction of a second. */
     private static final long MAX_UNWRITTEN_KIB = 128 << 10;
 
-    private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-    private static final long GAP_NANOS_A_CHANGE = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long GAP_NANOS_PER_CHANGE = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long MAX_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Path root;
@@ -50,7 +52,7 @@ final class LinuxSync implements FileSystemSync {
     private @Nullable NativeDirectory directory;
     private boolean wasTried;
     private boolean isQuick;
-    private long lookedAt = System.nanoTime() - LOOK_AGAIN_NANOS;
+    private Deadline nextCheck = Deadline.in(Duration.ZERO);
 
     /** When the last sync started. */
     private volatile long begunAt = System.nanoTime() - MAX_GAP_NANOS;
@@ -85,9 +87,8 @@ final class LinuxSync implements FileSystemSync {
 
     @Override
     public synchronized boolean isQuick() {
-        long now = System.nanoTime();
-        if (now - lookedAt >= LOOK_AGAIN_NANOS) {
-            lookedAt = now;
+        if (nextCheck.passed()) {
+            nextCheck = Deadline.in(CHECK_INTERVAL);
             try {
                 isQuick = hasLittleToWrite(Files.readString(Path.of("/proc/meminfo"))) && open();
             } catch (IOException e) {
@@ -119,14 +120,14 @@ final class LinuxSync implements FileSystemSync {
      * batch many changes into a few syncs. They then resume together, which batches their messages too. A single change does not wait.
      */
     static long gapNanos(int served) {
-        return Math.clamp((served - 1) * GAP_NANOS_A_CHANGE, 0, MAX_GAP_NANOS);
+        return Math.clamp((served - 1) * GAP_NANOS_PER_CHANGE, 0, MAX_GAP_NANOS);
     }
 
     @Override
     public void awaitTurn(int served) {
-        long due = begunAt + gapNanos(served);
-        while (due - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(due - System.nanoTime());
+        Deadline due = new Deadline(begunAt + gapNanos(served));
+        while (!due.passed() && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(due.remainingNanos());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.gokafka.storage.rocksdb.common;
 
+import io.gokafka.common.time.Deadline;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -24,7 +26,7 @@ public final class NativeCalls {
     }
 
     /** How long calls keep going to platform threads after all carriers were last seen pinned. */
-    private static final long WARY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration WARY_TIME = Duration.ofMillis(200);
     /** Enough to keep a disk busy. */
     private static final int THREADS = 64;
 
@@ -33,7 +35,7 @@ public final class NativeCalls {
 
     private static final Executor POOL = pool("rocksdb-call-", THREADS);
 
-    private static volatile long waryUntil = System.nanoTime();
+    private static volatile Deadline waryUntil = Deadline.in(Duration.ZERO);
 
     private NativeCalls() {}
 
@@ -50,7 +52,7 @@ public final class NativeCalls {
     }
 
     private static void beWary() {
-        waryUntil = System.nanoTime() + WARY_NANOS;
+        waryUntil = Deadline.in(WARY_TIME);
     }
 
     /** Runs a call that takes microseconds unless it has to wait for the disk. */
@@ -58,7 +60,7 @@ public final class NativeCalls {
         if (!Thread.currentThread().isVirtual()) {
             return call.run();
         }
-        if (System.nanoTime() - waryUntil < 0) {
+        if (!waryUntil.passed()) {
             return new HandedCall<>(call).runOn(POOL);
         }
         CARRIERS.hold();

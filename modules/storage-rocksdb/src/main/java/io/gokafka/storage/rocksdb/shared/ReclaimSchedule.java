@@ -2,6 +2,7 @@ package io.gokafka.storage.rocksdb.shared;
 
 import io.gokafka.api.storage.StorageException;
 import io.gokafka.api.storage.support.DiscardedBytes;
+import io.gokafka.common.time.Deadline;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -66,19 +67,19 @@ final class ReclaimSchedule implements AutoCloseable {
 
     private void run() {
         Progress seen = new Progress(-1, 0, false);
-        long nextPass = System.nanoTime();
+        Deadline nextPass = Deadline.in(Duration.ZERO);
         try {
             awaitStart();
             while (health.isWorking()) {
                 Thread.sleep(Duration.ofNanos(Math.clamp(
                         PAUSES_PER_SCAN * reclaimer.scanTime().toNanos(), PAUSE.toNanos(), MAX_PAUSE.toNanos())));
                 Progress now = progress.get();
-                boolean isDue = !now.equals(seen) || System.nanoTime() - nextPass > 0;
+                boolean isDue = !now.equals(seen) || nextPass.passed();
                 if (!tryToFree(isDue)) {
                     Thread.sleep(RETRY);
                 } else if (isDue) {
                     seen = now;
-                    nextPass = System.nanoTime() + reclaimer.idleTime().toNanos();
+                    nextPass = Deadline.in(reclaimer.idleTime());
                 }
             }
         } catch (InterruptedException _) {
