@@ -102,6 +102,28 @@ class LegacyLayoutIT {
     }
 
     @Test
+    void theConvertCommandConvertsAheadOfStartup() throws Exception {
+        try (SampleFolder brokers = new SampleFolder(folder, Release.FORMAT_1, "rocksdb", "jgroups")) {
+            BrokerNode node = unpack(brokers);
+            String data = node.data().toString();
+            Image.Result inspected = Image.built().run("storage", "inspect", data);
+            assertEquals(0, inspected.exit(), inspected::toString);
+            Image.Result refused = Image.built().run("storage", "convert", "--to", "file", data);
+            assertTrue(refused.err().contains("storage convert --to rocksdb"), refused::toString);
+
+            Image.Result converted = Image.built().run("storage", "convert", "--to", "rocksdb", data);
+
+            assertTrue(converted.out().contains("to the current format and verified the result"), converted::toString);
+            assertEquals(
+                    inspected.out(),
+                    Image.built().run("storage", "inspect", data).out());
+            node.start();
+            brokers.cluster.awaitReady(node);
+            brokers.data("stopped").check();
+        }
+    }
+
+    @Test
     void aFullDiskStopsTheBrokerWithTheMissingBytes() throws Exception {
         SmallDisk.assumePossible();
         try (SampleFolder brokers = new SampleFolder(folder, Release.FORMAT_1, "rocksdb", "jgroups")) {
