@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -101,8 +100,6 @@ class ConfigReferenceTest {
         plugin, and are the only ones that [earlier versions](upgrade-steps.md) accept. If a setting appears under several names, `consensus.` takes
         precedence, followed by the prefix of the plugin in use.
         """;
-
-    private static final String OLD_LAYOUT_KEY = "storage.rocksdb.min-blob";
 
     private static final String PROPERTIES = """
         gokafka configuration. Every setting is listed with its default; uncomment a line to change it.
@@ -229,14 +226,9 @@ class ConfigReferenceTest {
         sections.add(new Section(
                 "Transport `kafka`: for Kafka clients",
                 plugins.transport("kafka").settings()));
-        List<ConfigKey<?>> rocksdb = plugins.storage("rocksdb").settings();
-        Predicate<ConfigKey<?>> old = key -> key.name().equals(OLD_LAYOUT_KEY);
-        sections.add(new Section(
-                "Storage `rocksdb`", rocksdb.stream().filter(old.negate()).toList()));
+        sections.add(new Section("Storage `rocksdb`", plugins.storage("rocksdb").settings()));
         sections.add(new Section("Storage `file`", plugins.storage("file").settings()));
-        sections.add(new Section(
-                "Storage `rocksdb`: the layout from before feature level 13",
-                rocksdb.stream().filter(old).toList()));
+
         sections.add(new Section("Consensus", sharedKeys("jgroups-raft")));
         return sections;
     }

@@ -1,4 +1,4 @@
-/** Operations on a stopped broker's data: inspecting it, verifying it, and converting it to another storage engine. */
+/** Operations on a stopped broker's data: inspecting it, verifying it, converting it to another engine or format, and recovering or forking its cluster. */
 @NullMarked
 package io.gokafka.broker.offline;
 

@@ -11,8 +11,11 @@ final class RemovedSettings {
     /** Longest first, because in an environment variable the first also starts with the second. */
     private static final List<String> CONSENSUS_PREFIXES = List.of("consensus.jgroups-raft.", "consensus.jgroups.");
 
-    private static final Map<String, String> WITHOUT_REPLACEMENT =
-            Map.of("grpc-hide-subject-acls", "subject ACLs are always listed");
+    private static final Map<String, String> WITHOUT_REPLACEMENT = Map.of(
+            "grpc-hide-subject-acls",
+            "subject ACLs are always listed",
+            "storage.rocksdb.min-blob",
+            "the legacy RocksDB layout is converted at startup");
 
     private RemovedSettings() {}
 

@@ -1,7 +1,5 @@
 package io.gokafka.storage.rocksdb.common;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -42,25 +40,12 @@ public final class Cursor implements AutoCloseable {
         return false;
     }
 
-    public boolean isAt(byte[] key) {
-        return isThere() && Arrays.equals(key, iterator.key());
-    }
-
     public byte[] key() {
         return iterator.key();
     }
 
     public byte[] value() {
         return iterator.value();
-    }
-
-    /**
-     * Copies the value, or as much of it as there is room for, to a buffer's remaining bytes; neither position nor limit moves.
-     *
-     * @return the value's size
-     */
-    public int value(ByteBuffer target) {
-        return iterator.value(target.duplicate());
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.gokafka.api.storage.Shortage;
 import io.gokafka.api.storage.StorageException;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -50,8 +49,8 @@ public final class Faults {
      * Whether RocksDB reports corrupt bytes, an unreadable sector or a missing file. RocksDB also reports corruption when a read fails for
      * lack of a resource such as file descriptors; that case is excluded.
      */
-    public static boolean isDamage(@Nullable Throwable cause) {
-        if (!(cause instanceof RocksDBException e) || e.getStatus() == null) {
+    private static boolean isDamage(RocksDBException e) {
+        if (e.getStatus() == null) {
             return false;
         }
         Status.Code code = e.getStatus().getCode();
@@ -86,17 +85,6 @@ public final class Faults {
 
     private static CorruptLogException damage(String what, RocksDBException e) {
         return new CorruptLogException(what + ": " + e.getMessage(), e);
-    }
-
-    /**
-     * Translates the failure of a write. Never a {@link CorruptLogException}, which would suggest that replacing one log helps, when in
-     * fact the database accepts no more writes.
-     *
-     * @param what the operation that failed, for the operator
-     */
-    public static StorageException ofChange(String what, Throwable cause) {
-        return new StorageException(
-                what + ": " + cause.getMessage(), cause instanceof RocksDBException e ? asWithFiles(e) : cause);
     }
 
     /** Converts an I/O error or resource exhaustion into an {@link IOException} that contains the operating system's message. */

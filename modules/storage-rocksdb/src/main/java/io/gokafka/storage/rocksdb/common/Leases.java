@@ -3,7 +3,6 @@ package io.gokafka.storage.rocksdb.common;
 import io.gokafka.api.storage.StorageException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A reference count that keeps native memory from being freed while it is in use. Leases may be nested.
@@ -18,9 +17,6 @@ public final class Leases {
 
     private final CountDownLatch none = new CountDownLatch(1);
 
-    /** The failure that caused the close, if any. */
-    private volatile @Nullable Throwable reason;
-
     /**
      * Takes a lease, which the caller must {@link #release}.
      *
@@ -29,7 +25,7 @@ public final class Leases {
     public void acquire() {
         if ((state.incrementAndGet() & CLOSED) != 0) {
             release();
-            throw new StorageException("the storage is closed", reason);
+            throw new StorageException("the storage is closed");
         }
     }
 
@@ -39,21 +35,12 @@ public final class Leases {
         }
     }
 
-    /** Like {@link #close(Throwable)}, for a clean shutdown. */
-    public boolean close() {
-        return close(null);
-    }
-
     /**
      * Stops granting leases and waits uninterruptibly until all outstanding ones are released.
      *
-     * @param why the failure that caused the close; null for a clean shutdown
      * @return whether this was the first call
      */
-    public boolean close(@Nullable Throwable why) {
-        if (reason == null) {
-            reason = why;
-        }
+    public boolean close() {
         long before = state.getAndUpdate(now -> now | CLOSED);
         if (before == 0) {
             none.countDown();

@@ -12,8 +12,7 @@ import java.util.List;
  * @param memory bytes of native memory for the block cache and the memtables
  * @param writeBuffers the part of that memory available to memtables
  * @param maxOpenFiles the maximum number of files kept open
- * @param maxWal RocksDB is flushed after this many bytes of the shared log or, in the legacy layout, of the write-ahead log
- * @param minBlob in the legacy layout, batches of at least this many bytes go to blob files
+ * @param maxWal RocksDB is flushed after this many bytes of the shared log
  * @param fileSize the size in bytes at which the shared log rolls to a new file
  * @param rewriteRate the limit, in bytes per second, on copying live data out of partly dead files
  * @param eraseWithin how long deleted entries may stay in the files of the shared log
@@ -23,7 +22,7 @@ public record RocksSettings(
         long writeBuffers,
         int maxOpenFiles,
         long maxWal,
-        long minBlob,
+
         long fileSize,
         long rewriteRate,
         Duration eraseWithin) {
@@ -55,13 +54,6 @@ public record RocksSettings(
             64L << 30,
             "Number of bytes written to the shared log between index flushes. Crash recovery rereads these bytes.");
 
-    public static final ConfigKey<Long> MIN_BLOB = ConfigKey.bytes(
-            "storage.rocksdb.min-blob",
-            "1KiB",
-            0,
-            1L << 30,
-            "Legacy RocksDB layout only: minimum size of a batch that is stored in a blob file instead of a table. In this layout, storage.rocksdb.max-wal sets the size of the write-ahead log.");
-
     public static final ConfigKey<Long> FILE_SIZE = ConfigKey.bytes(
             "storage.rocksdb.file-size",
             "128MiB",
@@ -83,7 +75,7 @@ public record RocksSettings(
             "Maximum time that deleted, expired and compacted records remain in the shared log's files. Lower values make the broker rewrite the remaining records in those files more often.");
 
     public static List<ConfigKey<?>> keys() {
-        return List.of(MEMORY, WRITE_BUFFERS, MAX_OPEN_FILES, MAX_WAL, MIN_BLOB, FILE_SIZE, REWRITE_RATE, ERASE_WITHIN);
+        return List.of(MEMORY, WRITE_BUFFERS, MAX_OPEN_FILES, MAX_WAL, FILE_SIZE, REWRITE_RATE, ERASE_WITHIN);
     }
 
     /**
@@ -97,7 +89,6 @@ public record RocksSettings(
                 settings.get(WRITE_BUFFERS),
                 settings.get(MAX_OPEN_FILES),
                 settings.get(MAX_WAL),
-                settings.get(MIN_BLOB),
                 settings.get(FILE_SIZE),
                 settings.get(REWRITE_RATE),
                 settings.get(ERASE_WITHIN));

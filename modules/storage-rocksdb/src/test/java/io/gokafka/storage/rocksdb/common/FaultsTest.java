@@ -30,7 +30,6 @@ class FaultsTest {
         StorageException fault = Faults.of("cannot read the database", error(Status.Code.IOError, message));
         assertInstanceOf(CorruptLogException.class, fault);
         assertEquals("cannot read the database: " + message, fault.getMessage());
-        assertTrue(Faults.isDamage(error(Status.Code.IOError, message)));
     }
 
     @ParameterizedTest
