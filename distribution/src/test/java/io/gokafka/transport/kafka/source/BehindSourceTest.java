@@ -65,6 +65,24 @@ final class BehindSourceTest {
     }
 
     @Test
+    void anOldGokafkaIsRejectedOnEveryNewConnection() throws Exception {
+        try (ScriptedKafka kafka = ScriptedKafka.withKraft();
+                Source source = open(kafka)) {
+            kafka.gokafkaLevel = 19;
+            assertEquals("scripted", source.topics().clusterId());
+            kafka.gokafkaLevel = 18;
+            kafka.disconnect();
+
+            var refusal = assertThrows(SourceException.Refused.class, () -> topics(source));
+            assertEquals(SourceException.Reason.UNSUPPORTED, refusal.reason());
+            assertTrue(
+                    String.valueOf(refusal.getMessage())
+                            .endsWith("(feature level 18, but at least 19 is required): upgrade the source cluster"),
+                    refusal.getMessage());
+        }
+    }
+
+    @Test
     void anAddressThatHasPassedToAnotherClusterIsNotRead() throws Exception {
         try (ScriptedKafka kafka = ScriptedKafka.withKraft();
                 Source source = open(kafka)) {

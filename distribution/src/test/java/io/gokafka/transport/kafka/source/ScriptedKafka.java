@@ -61,6 +61,9 @@ public final class ScriptedKafka implements AutoCloseable {
 
     volatile boolean refusesQuorum;
 
+    /** The newest gokafka feature level that the brokers support, or 0 for Kafka. */
+    volatile short gokafkaLevel;
+
     private final boolean hasKraft;
     private final List<Broker> brokers = List.of(new Broker(), new Broker(), new Broker());
     private final List<ServerSocket> ports = new ArrayList<>();
@@ -166,6 +169,12 @@ public final class ScriptedKafka implements AutoCloseable {
             answer.setFinalizedFeaturesEpoch(broker.metadataOffset.getAsLong())
                     .finalizedFeatures()
                     .add(new ApiVersionsResponseData.FinalizedFeatureKey().setName("metadata.version"));
+        }
+        if (gokafkaLevel > 0) {
+            answer.supportedFeatures()
+                    .add(new ApiVersionsResponseData.SupportedFeatureKey()
+                            .setName("gokafka.level")
+                            .setMaxVersion(gokafkaLevel));
         }
         served.forEach(key -> answer.apiKeys()
                 .add(new ApiVersionsResponseData.ApiVersion().setApiKey(key.id).setMaxVersion(key.latestVersion())));

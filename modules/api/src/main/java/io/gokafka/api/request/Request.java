@@ -34,7 +34,6 @@ public sealed interface Request<R extends Response>
                 CloseShareSession,
                 CommitOffsets,
                 ContactBroker,
-                CopyOffsets,
                 CreateBackup,
                 CreateLink,
                 CreatePartitions,

@@ -33,7 +33,6 @@ public sealed interface Response
                 CloseShareSession.Result,
                 CommitOffsets.Result,
                 ContactBroker.Result,
-                CopyOffsets.Result,
                 CreateBackup.Result,
                 CreateLink.Result,
                 CreatePartitions.Result,

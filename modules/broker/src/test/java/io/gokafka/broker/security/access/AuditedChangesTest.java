@@ -57,7 +57,7 @@ class AuditedChangesTest {
     /** Questions, and the daily work of producers, consumers and brokers. Each other request must write a line. */
     private static final Pattern NO_CHANGE = Pattern.compile(
             "(Describe|List|Fetch|Find|Verify|Export|Measure|Report|Contact|Check(?!Link)).*|Metadata|EndOfTerm|InternalCall"
-                    + "|HoldCommits|PinLogs|UploadLog|Produce|InitProducer|CopyOffsets|ImportState|SyncLinkSchemas|.*SourceSettings|.*Heartbeat"
+                    + "|HoldCommits|PinLogs|UploadLog|Produce|InitProducer|ImportState|SyncLinkSchemas|.*SourceSettings|.*Heartbeat"
                     + "|Share(Fetch|Acknowledge)|.*Share(Session|States?)|(Join|End)Transaction|(Join|Sync)Group");
 
     private final Path file;

@@ -36,7 +36,7 @@ final class BrokersOnlyTest {
 
     /** {@link InternalCall}, and the requests that were released before it. Add no request here. */
     private static final String EXPORTED = """
-            InternalCall AskForSourceSettings CheckShareGroup CheckTieringOff ContactBroker CopyOffsets DescribeCopies
+            InternalCall AskForSourceSettings CheckShareGroup CheckTieringOff ContactBroker DescribeCopies
             DescribeFounding DescribeLeaders DescribeRestoredLogs DescribeUsage ExportPartition FindObject
             FindUnlistedObjects HoldCommits ImportState JoinCluster ListShareStates ListTieredObjects MeasureQueues
             OpenShareState PinLogs ReportLeaders ReportStalledPartitions ResetShareStates ShareSourceSettings

@@ -11,16 +11,6 @@ import java.util.Set;
 
 /** Remembers durably which entries an importer has stored, so that the importer can tell those from an operator's. Safe for use by several threads. */
 public interface Marks {
-    /** Remembers nothing. An import then deletes nothing. */
-    Marks NONE = new Marks() {
-        @Override
-        public Set<String> all() {
-            return Set.of();
-        }
-
-        @Override
-        public void change(Collection<String> added, Collection<String> removed) {}
-    };
 
     /** The marks now. Cheap. */
     Set<String> all();

@@ -22,7 +22,6 @@ import io.gokafka.api.request.ClaimStore;
 import io.gokafka.api.request.CloseShareSession;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.ContactBroker;
-import io.gokafka.api.request.CopyOffsets;
 import io.gokafka.api.request.CreateBackup;
 import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteOffsets;
@@ -83,7 +82,6 @@ final class CallRules {
             AlterBrokerConfig.class,
             AlterLink.class,
             CheckLink.class,
-            CopyOffsets.class,
             PauseLink.class,
             PromoteTopics.class,
             ResumeLink.class,

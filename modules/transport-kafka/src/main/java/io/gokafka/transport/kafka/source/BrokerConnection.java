@@ -1,6 +1,7 @@
 package io.gokafka.transport.kafka.source;
 
 import io.gokafka.api.HostPort;
+import io.gokafka.api.request.Feature;
 import io.gokafka.api.source.SourceException;
 import java.io.IOException;
 import java.net.Socket;
@@ -22,6 +23,9 @@ final class BrokerConnection implements AutoCloseable {
 
     /** Kafka closes a connection that has been idle for ten minutes. */
     private static final Duration MAX_IDLE = Duration.ofMinutes(1);
+
+    /** The newest feature level of the oldest gokafka release that can be a source. */
+    private static final int OLDEST_GOKAFKA_LEVEL = 19;
 
     private final HostPort address;
     private final ConnectionSettings settings;
@@ -59,6 +63,33 @@ final class BrokerConnection implements AutoCloseable {
             // Replace this connection well before the source expires the session (KIP-368).
             SaslLogin.run(this, settings.login().get()).ifPresent(session -> lifetimeNanos = session.toNanos() / 2);
         }
+        rejectOldGokafka();
+    }
+
+    /** Older releases hold back delayed records and export less state, so a link would silently miss both. */
+    private void rejectOldGokafka() throws IOException {
+        if (!serves(ReadRequest.FEATURES)) {
+            return;
+        }
+        var level = features().supportedFeatures().find(Feature.LEVEL);
+        if (level != null && level.maxVersion() < OLDEST_GOKAFKA_LEVEL) {
+            throw new SourceException.Refused(
+                    SourceException.Reason.UNSUPPORTED,
+                    "source broker " + address + " runs a gokafka release that is too old for a link (feature level "
+                            + level.maxVersion() + ", but at least " + OLDEST_GOKAFKA_LEVEL
+                            + " is required): upgrade the source cluster");
+        }
+    }
+
+    /** The features that the broker supports and that its cluster has finalized. Sends a request on every call. */
+    ApiVersionsResponseData features() throws IOException {
+        ApiVersionsResponseData answer = call(
+                ReadRequest.FEATURES,
+                new ApiVersionsRequestData()
+                        .setClientSoftwareName("gokafka-link")
+                        .setClientSoftwareVersion("unknown"));
+        SourceErrors.check(answer.errorCode(), "its features", "Describe");
+        return answer;
     }
 
     private Socket handshake(SSLContext context) throws IOException {

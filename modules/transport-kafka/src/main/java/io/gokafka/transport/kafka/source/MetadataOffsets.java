@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.jspecify.annotations.Nullable;
 
@@ -163,24 +162,14 @@ final class MetadataOffsets {
         if (!broker.serves(ReadRequest.DESCRIBE_QUORUM) || !broker.serves(ReadRequest.FEATURES)) {
             return OptionalLong.empty();
         }
-        ApiVersionsResponseData answer = features(broker);
+        ApiVersionsResponseData answer = broker.features();
         boolean isOffset = answer.finalizedFeatures().find(METADATA_VERSION) != null
                 && answer.finalizedFeatures().find(Feature.LEVEL) == null;
         return isOffset ? OptionalLong.of(answer.finalizedFeaturesEpoch()) : OptionalLong.empty();
     }
 
     private static boolean skipsElections(BrokerConnection broker) throws IOException {
-        var supported = features(broker).supportedFeatures().find(METADATA_VERSION);
+        var supported = broker.features().supportedFeatures().find(METADATA_VERSION);
         return supported != null && supported.maxVersion() <= METADATA_VERSION_OF_3_5;
-    }
-
-    private static ApiVersionsResponseData features(BrokerConnection broker) throws IOException {
-        ApiVersionsResponseData answer = broker.call(
-                ReadRequest.FEATURES,
-                new ApiVersionsRequestData()
-                        .setClientSoftwareName("gokafka-link")
-                        .setClientSoftwareVersion("unknown"));
-        SourceErrors.check(answer.errorCode(), "its features", "Describe");
-        return answer;
     }
 }

@@ -5,7 +5,6 @@ import io.gokafka.api.request.DescribeConfig;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.RequestException;
 import io.gokafka.broker.feature.contract.ShareGroupConfig.OffsetReset;
-import io.gokafka.broker.state.FeatureLevel;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
@@ -216,11 +215,6 @@ public enum ShareGroupSetting {
         if (!holds) {
             throw invalid("invalid value '" + value + "' for group setting '" + key + "': expected " + allowed);
         }
-    }
-
-    /** The feature level from which all brokers know the setting. */
-    public FeatureLevel needs() {
-        return FeatureLevel.BASE;
     }
 
     /** The names in a value of {@link #QUEUE_TOPICS}. */

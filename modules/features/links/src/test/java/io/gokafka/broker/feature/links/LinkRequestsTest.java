@@ -14,7 +14,6 @@ import io.gokafka.api.request.AlterTopicConfig;
 import io.gokafka.api.request.CheckLink;
 import io.gokafka.api.request.CommitOffsets;
 import io.gokafka.api.request.CommittedOffset;
-import io.gokafka.api.request.CopyOffsets;
 import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.CreatePartitions;
 import io.gokafka.api.request.CreateTopic;
@@ -28,6 +27,7 @@ import io.gokafka.api.request.DescribeStatus;
 import io.gokafka.api.request.ErrorCode;
 import io.gokafka.api.request.FetchOffsets;
 import io.gokafka.api.request.FindCoordinator;
+import io.gokafka.api.request.ImportState;
 import io.gokafka.api.request.InitProducer;
 import io.gokafka.api.request.LinkScope;
 import io.gokafka.api.request.PauseLink;
@@ -42,6 +42,7 @@ import io.gokafka.api.security.QuotaType;
 import io.gokafka.api.source.SourceAccess;
 import io.gokafka.api.source.SourceBroker;
 import io.gokafka.api.source.SourceException;
+import io.gokafka.broker.codec.ByteWriter;
 import io.gokafka.broker.fake.TestBatches;
 import io.gokafka.broker.lifecycle.WholeBrokers;
 import io.gokafka.tck.consensus.Await;
@@ -55,6 +56,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -405,13 +407,22 @@ final class LinkRequestsTest {
         return new CreateLink(LINK, old.contact, LinkScope.ofTopics(topics), 0);
     }
 
-    private static CopyOffsets offsets(WholeBrokers cluster, long offset, long round) {
+    /** The request with which a link stores the group's offset in some round. */
+    private static ImportState offsets(WholeBrokers cluster, long offset, long round) {
         UUID id = cluster.metadata().topics().stream()
                 .filter(topic -> topic.name().equals(TOPIC))
                 .findFirst()
                 .orElseThrow()
                 .id();
-        return new CopyOffsets("readers", Map.of(FIRST, CommittedOffset.of(offset)), List.of(id), 99, round);
+        byte[] data = new ByteWriter()
+                .partitions(new TreeSet<>(List.of(FIRST)))
+                .number(offset)
+                .text("")
+                .number(-1)
+                .number(0)
+                .partitions(new TreeSet<>())
+                .toBytes();
+        return new ImportState("offsets", "readers", data, List.of(id), 99, round);
     }
 
     private static DescribeLinks.Link link(WholeBrokers cluster, String name) {

@@ -4,7 +4,6 @@ import io.gokafka.api.config.ConfigKey;
 import io.gokafka.api.config.Settings;
 import io.gokafka.api.request.AlterLink;
 import io.gokafka.api.request.CheckLink;
-import io.gokafka.api.request.CopyOffsets;
 import io.gokafka.api.request.CreateLink;
 import io.gokafka.api.request.DeleteLink;
 import io.gokafka.api.request.DescribeCopies;
@@ -79,7 +78,6 @@ public final class LinkControl {
                 (r, who) ->
                         who.change(alter, r, LinkAudit.link(r.name()) + (r.deleteCopies() ? " with its copies" : "")));
         rules.add(DescribeCopies.class, (r, who) -> who.mustBeBroker().ask(r));
-        rules.add(CopyOffsets.class, (r, who) -> who.mustBeBroker().ask(r));
     }
 
     /** A link that copies ACLs or quotas needs the rights that changing them needs. Another source could bring other ACLs. */
@@ -138,8 +136,5 @@ public final class LinkControl {
         LocalCopies local = new LocalCopies(kernel, copies);
         router.addBlocking(DescribeCopies.class, (_, _) -> local.describe());
         router.addBlocking(VerifyCopy.class, (request, _) -> local.verify(request));
-        OffsetGate gate = new OffsetGate(
-                PortableStates.of(context).gate(), context.kernel().caller());
-        router.addBlocking(CopyOffsets.class, (request, _) -> gate.commit(request));
     }
 }

@@ -99,7 +99,7 @@ final class PromotionRules {
         return Optional.of(Wait.passing(why));
     }
 
-    /** A source of an earlier version ends the bounds of a delayed topic before the records that are not due. Only the copy's fetches tell of those. */
+    /** The leader's last fetch may have seen a later end offset than these bounds have. */
     private static long sourceEnd(SourceLogs.Bounds bounds, CopyStatus status) {
         return Math.max(bounds.end(), status.sourceEnd().orElse(0));
     }

@@ -142,9 +142,7 @@ final class PartitionCopier implements StepQueue.Listener {
             if (plan.steps().isEmpty() && read.end() <= partition.reader().highWatermark()) {
                 status.succeeded(0);
             }
-            // A source of an earlier version holds delayed records back until they are due.
-            boolean mayHoldBack = partition.config().timestamps().deliveryDelayMillis() > 0;
-            if (!mayHoldBack && (hadRoom || !read.batches().isEmpty())) {
+            if (hadRoom || !read.batches().isEmpty()) {
                 long offset = current.planner().position(SourceTopics.NO_ID).offset();
                 emptyTail.observe(read, offset, question.millis()).ifPresent(status::failed);
             }
