@@ -1,4 +1,4 @@
-/** Backups of a running cluster in an object store, and restores. */
+/** Online backups to an object store, and restores. */
 module io.gokafka.feature.backups {
     requires io.gokafka.feature.contract;
     requires io.gokafka.kernel;

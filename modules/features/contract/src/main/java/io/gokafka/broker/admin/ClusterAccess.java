@@ -12,20 +12,23 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
-/** A cluster as one user sees it. The methods block, throw {@link RequestException}, and are safe for use by several threads. */
+/** A cluster as seen by one user. Thread-safe; the methods block and throw {@link RequestException}. */
 public interface ClusterAccess {
     /** Sends a request to its destination. */
     <R extends Response> R ask(Request<R> request);
 
-    /** Sends a request with {@code validateOnly}. The answer is empty only in a dry run that goes on although the user may not make the change. */
+    /**
+     * Sends a request with {@code validateOnly}. The result is empty only in a dry run that continues even though the user may not make the
+     * change.
+     */
     default <R extends Response> Optional<R> validate(Request<R> request) {
         return Optional.of(ask(request));
     }
 
-    /** A topic that exists. */
+    /** Looks up a topic, which must exist. */
     Metadata.Topic topic(String name);
 
-    /** The bytes of a partition's largest replica on a disk; empty when that size is unknown. */
+    /** The size on disk of a partition's largest replica, in bytes; empty if unknown. */
     OptionalLong bytesOf(TopicPartition partition);
 
     /** The offset that a query finds. */
@@ -55,7 +58,7 @@ public interface ClusterAccess {
                 .toList();
     }
 
-    /** Runs an action that waits for each item, 64 at a time. The results have the order of the items. */
+    /** Runs a blocking action for each item, 64 at a time, and returns the results in item order. */
     static <T, R> List<R> each(Collection<T> all, Function<T, R> action) {
         return all.stream().gather(Gatherers.mapConcurrent(64, action)).toList();
     }

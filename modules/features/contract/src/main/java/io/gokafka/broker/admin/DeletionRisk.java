@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * The ways in which new settings let a topic delete records that the old settings keep. Pure.
+ * The ways in which new settings would delete records that the old settings retain. Pure.
  *
- * @param maxAgeMillis the new limit of age, if it is lower
- * @param maxBytes the new limit of a partition's size, if it is lower
- * @param compacts whether compaction begins, or reaches younger records
- * @param isTiered whether the topic has tiered storage before the change
- * @param dropsTiered whether tiered storage ends
+ * @param maxAgeMillis the new retention time, if it is lower
+ * @param maxBytes the new retention size per partition, if it is lower
+ * @param compacts whether compaction starts, or reaches newer records
+ * @param isTiered whether the topic uses tiered storage before the change
+ * @param dropsTiered whether tiered storage is turned off
  */
 public record DeletionRisk(
         String topic,
@@ -34,7 +34,7 @@ public record DeletionRisk(
             "delete.retention.ms",
             Tiering.ENABLE);
 
-    /** Both maps include the inherited values. Empty when the topic keeps as much as before. */
+    /** Both maps must include inherited values. Empty if the topic retains at least as much as before. */
     static Optional<DeletionRisk> of(String topic, Map<String, String> oldValues, Map<String, String> newValues) {
         TopicConfig before = parsed(oldValues);
         TopicConfig after = parsed(newValues);
@@ -53,7 +53,7 @@ public record DeletionRisk(
                 : Optional.empty();
     }
 
-    /** A broker's file allows values of other settings that a topic cannot have, such as tiny segments. */
+    /** A broker's config file allows values for other settings that would be invalid on a topic, such as tiny segments. */
     private static TopicConfig parsed(Map<String, String> values) {
         Map<String, String> needed = new HashMap<>(values);
         needed.keySet().retainAll(SETTINGS);

@@ -14,9 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Where a group stands. The methods block, and throw {@link RequestException}. */
+/** Looks up a group's positions. The methods block and throw {@link RequestException}. */
 public final class GroupPositions {
-    /** The offset of a partition that the group reads, and has not committed in. */
+    /** The offset reported for a partition that the group reads but has not committed. */
     public static final long NO_COMMIT = -1;
 
     private GroupPositions() {}
@@ -30,7 +30,7 @@ public final class GroupPositions {
                         .topics());
     }
 
-    /** The same for a caller that has the metadata. {@code topics} leaves out the names that it does not know. */
+    /** The same for a caller that already has the metadata. {@code topics} omits unknown names. */
     public static SortedMap<TopicPartition, Long> of(
             ClusterAccess cluster, DescribeGroup.Result group, Function<Set<String>, List<Metadata.Topic>> topics) {
         SortedMap<TopicPartition, Long> offsets = new TreeMap<>();

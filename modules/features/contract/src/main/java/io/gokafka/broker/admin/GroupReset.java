@@ -17,41 +17,44 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Moves a consumer group or a share group, in two steps: {@link #set} sets exactly what {@link #plan} has shown. The methods block, and throw {@link RequestException}. */
+/**
+ * Resets the offsets of a consumer group or share group in two steps, so that {@link #set} applies exactly what {@link #plan} showed. The
+ * methods block and throw {@link RequestException}.
+ */
 public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
-    /** Where the group goes on. */
+    /** Where the group resumes. */
     public sealed interface Target {
-        /** The start, the end or a time. */
+        /** The earliest offset, the latest offset or a timestamp. */
         record Found(ListOffsets.Query query) implements Target {}
 
-        /** One offset, which each chosen partition must have. */
+        /** A single offset, which must exist in every selected partition. */
         record Offset(long offset) implements Target {}
 
-        /** So many offsets forwards, or backwards for a negative number. A shift stops at the ends of a partition. */
+        /** A relative move, backward if negative. It stops at either end of a partition. */
         record Shift(long offsets) implements Target {}
 
-        /** An offset for each of some partitions. An offset whose record was deleted since stands for the start. */
+        /** An explicit offset per partition. An offset that has since been deleted means the log start offset. */
         record Listed(Map<TopicPartition, Long> offsets) implements Target {}
 
-        /** The offsets that another group reads next. */
+        /** The current positions of another group. */
         record OtherGroup(String name) implements Target {}
     }
 
     /**
-     * The move in one partition.
+     * The reset of one partition.
      *
-     * @param before the committed offset; empty without a commit
-     * @param next the first offset that the group has not read, and that the partition still has
+     * @param before the committed offset, if any
+     * @param next the first unread offset that the partition still has
      * @param after the new offset
      * @param step how many offsets the group skips, or rereads if negative, not counting a restore's gaps
      */
     public record Move(TopicPartition partition, Optional<Long> before, long next, long after, long step) {}
 
     /**
-     * Finds the new offsets, and changes nothing.
+     * Computes the new offsets without changing anything.
      *
-     * @param chosen the partitions; none for all partitions that the target lists, or else for all partitions of the group
-     * @param limit the most partitions
+     * @param chosen the partitions; if empty, those that the target lists, or else all of the group's
+     * @param limit the maximum number of partitions
      */
     public List<Move> plan(List<TopicPartition> chosen, Target target, int limit) {
         Map<TopicPartition, Long> before = GroupPositions.of(cluster, group);
@@ -92,7 +95,7 @@ public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
         long start = cluster.start(where);
         ListOffsets.Result latest = cluster.latest(where);
         long end = Math.max(start, latest.offset());
-        // After a longer delivery delay, a group stands beyond the end that the brokers tell.
+        // After the delivery delay is raised, a group can be past the end offset that brokers report.
         long next = Math.max(committed, start);
         long after = switch (target) {
             case Target.Found(ListOffsets.Query query) -> cluster.offset(where, query);
@@ -106,7 +109,7 @@ public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
         return new Move(where, Optional.of(committed).filter(offset -> offset >= 0), next, after, step);
     }
 
-    /** With an offset that the partition does not have, the consumers would jump to the start or to the end. */
+    /** An out-of-range offset would make the consumers jump to the start or the end. */
     private static long checked(TopicPartition where, long offset, long start, long end) {
         if (offset < start || offset > end) {
             throw new RequestException(
@@ -117,7 +120,7 @@ public record GroupReset(ClusterAccess cluster, DescribeGroup.Result group) {
         return offset;
     }
 
-    /** Sets the offsets of a group without members. Creates the group if there is none. */
+    /** Sets the offsets of an empty group, creating it if necessary. */
     public static void set(ClusterAccess cluster, String group, boolean isShare, Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, Failure> failures = isShare
                 ? cluster.ask(new AlterShareOffsets(group, offsets)).failures()

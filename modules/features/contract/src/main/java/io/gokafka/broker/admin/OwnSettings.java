@@ -9,17 +9,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Tells the settings that were set for a topic from the settings that the topic inherits. */
+/** Distinguishes a topic's own settings from inherited ones. */
 public final class OwnSettings {
-    /** Clients need the values in force of these settings, so a topic's metadata may have the cluster's default or limit instead. */
+    /** Clients need the effective values of these settings, so a topic's metadata may show the cluster's default or limit instead. */
     public static final List<String> AMBIGUOUS = List.of("cleanup.policy", "max.message.bytes");
 
     private OwnSettings() {}
 
     /**
-     * A topic's own settings, as the brokers describe values. Blocks for one request if the metadata has an {@linkplain #AMBIGUOUS ambiguous} setting.
+     * A topic's own settings, with values as brokers describe them. Makes one blocking request if the metadata has an {@linkplain
+     * #AMBIGUOUS ambiguous} setting.
      *
-     * @param onDenied runs when the user may not send that request; the result then has the metadata's values
+     * @param onDenied runs if the user may not send that request, in which case the metadata's values are returned
      */
     public static Map<String, String> of(ClusterAccess cluster, Metadata.Topic topic, Runnable onDenied) {
         if (AMBIGUOUS.stream().anyMatch(topic.configs()::containsKey)) {
@@ -41,7 +42,7 @@ public final class OwnSettings {
         return settings;
     }
 
-    /** The values of one source, sorted by name, with booleans in lower case. The caller may change the map. Pure. */
+    /** The values from one source, sorted by name, with booleans in lowercase. The map is mutable. Pure. */
     public static Map<String, String> among(List<DescribeConfig.Entry> entries, DescribeConfig.Source source) {
         Map<String, String> values = new TreeMap<>();
         for (DescribeConfig.Entry each : entries) {

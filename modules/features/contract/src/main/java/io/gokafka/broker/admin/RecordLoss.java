@@ -16,13 +16,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * How many of today's records a change would delete. The count is that of offsets, so it includes transaction markers and compacted records.
+ * How many existing records a change would delete. It counts offsets, so it includes transaction markers and compacted records.
  *
- * @param topics the topics that lose records, or may do so
- * @param uncounted the partitions that did not answer, that the user may not see, or that may hold delayed records back
+ * @param topics the topics that will or may lose records
+ * @param uncounted the partitions that did not respond, that the user may not see, or that may be holding back delayed records
  */
 public record RecordLoss(List<String> topics, long records, Precision precision, int uncounted) {
-    /** What the number of records means. */
+    /** How exact the record count is. */
     public enum Precision {
         EXACT,
         ABOUT,
@@ -35,7 +35,7 @@ public record RecordLoss(List<String> topics, long records, Precision precision,
         static final Count UNKNOWN = new Count(0, Precision.EXACT, 1);
     }
 
-    /** The records below an offset in some partitions of a topic. The offsets are as in {@link DeleteRecords}. Blocks. */
+    /** Counts the records below the given offsets, which are as in {@link DeleteRecords}. Blocks. */
     public static RecordLoss below(ClusterAccess cluster, Metadata.Topic topic, Map<TopicPartition, Long> offsets) {
         return counted(topic, offsets.keySet(), where -> {
             long offset = offsets.getOrDefault(where, 0L);
@@ -48,7 +48,7 @@ public record RecordLoss(List<String> topics, long records, Precision precision,
         });
     }
 
-    /** The offset that deletes all present records, and no record that arrives later. Brokers do not tell that offset of a delayed topic. Blocks. */
+    /** The offset that deletes all current records but none that arrive later. Brokers do not report it for a delayed topic. Blocks. */
     public static long presentEnd(ClusterAccess cluster, Metadata.Topic topic, TopicPartition where) {
         return isDelayed(topic) ? DeleteRecords.HIGH_WATERMARK : cluster.end(where);
     }
@@ -59,7 +59,7 @@ public record RecordLoss(List<String> topics, long records, Precision precision,
                 .equals("0");
     }
 
-    /** All records of a topic. Blocks. */
+    /** Counts all records in a topic. Blocks. */
     public static RecordLoss all(ClusterAccess cluster, Metadata.Topic topic) {
         return below(
                 cluster,
@@ -68,7 +68,7 @@ public record RecordLoss(List<String> topics, long records, Precision precision,
                         .collect(Collectors.toMap(where -> where, _ -> DeleteRecords.HIGH_WATERMARK)));
     }
 
-    /** The records that new settings let go. {@code now} is in milliseconds since 1970. Blocks. */
+    /** Counts the records that new settings would delete. {@code now} is in epoch milliseconds. Blocks. */
     public static RecordLoss of(ClusterAccess cluster, List<DeletionRisk> risks, long now) {
         return sum(risks.stream().map(risk -> of(cluster, risk, now)).toList());
     }
@@ -121,7 +121,7 @@ public record RecordLoss(List<String> topics, long records, Precision precision,
         }));
     }
 
-    /** Several losses as one. */
+    /** Combines several losses. */
     public static RecordLoss sum(List<RecordLoss> all) {
         List<RecordLoss> losses = all.stream().filter(RecordLoss::isPossible).toList();
         return new RecordLoss(
@@ -137,12 +137,12 @@ public record RecordLoss(List<String> topics, long records, Precision precision,
                 losses.stream().mapToInt(RecordLoss::uncounted).sum());
     }
 
-    /** False only when every partition has answered that it loses nothing. */
+    /** False only if every partition confirmed that it loses nothing. */
     public boolean isPossible() {
         return records > 0 || uncounted > 0;
     }
 
-    /** For people: {@code about 1,200 records}. */
+    /** For display: {@code about 1,200 records}. */
     public String amount() {
         if (records == 0) {
             return uncounted == 0 ? "no records" : "an unknown number of records";
@@ -156,7 +156,7 @@ public record RecordLoss(List<String> topics, long records, Precision precision,
                 + (uncounted == 0 ? "" : " plus an unknown number more");
     }
 
-    /** For people: {@code about 1,200 records of topic orders}. */
+    /** For display: {@code about 1,200 records of topic orders}. */
     public String text() {
         return topics.isEmpty()
                 ? amount()

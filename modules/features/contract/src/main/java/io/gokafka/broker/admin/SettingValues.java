@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The values of settings in a form that can be compared, and in words. Pure. */
+/** Normalizes setting values for comparison, and formats them for display. Pure. */
 public final class SettingValues {
     private record Unit(long size, String name) {}
 
@@ -27,7 +27,9 @@ public final class SettingValues {
 
     private SettingValues() {}
 
-    /** A topic's value as the brokers describe it. A value that this version does not understand stays as it is, and the brokers judge it. */
+    /**
+     * A topic setting's value as brokers describe it. A value that this version does not understand is left for the brokers to validate.
+     */
     public static String ofTopic(String name, String value) {
         try {
             TopicSetting setting = TopicSetting.named(name);
@@ -37,7 +39,10 @@ public final class SettingValues {
         }
     }
 
-    /** Throws {@link RequestException} for a new value that no topic can have. The brokers judge an unknown name, which may be a plugin's. */
+    /**
+     * Throws {@link RequestException} for a value that no topic can have. Unknown names are left to the brokers, since they may belong to a
+     * plugin.
+     */
     public static void checkForTopic(String name, String value) {
         if (TopicSetting.isKnown(name)) {
             var _ = TopicSetting.named(name).apply(DynamicSettings.USUAL_TOPIC, value);
@@ -45,7 +50,7 @@ public final class SettingValues {
         TopicSetting.refuseAmbiguous(name, value);
     }
 
-    /** A warning if the value of a retention or a size, for a topic or for the brokers, probably lacks its unit. */
+    /** A warning if a topic or broker retention or size value is probably missing its unit. */
     public static Optional<String> doubt(String name, String value) {
         if (name.endsWith("retention.ms")) {
             return ValueSlips.bareMillis(name, value);
@@ -53,7 +58,7 @@ public final class SettingValues {
         return name.endsWith("retention.bytes") ? ValueSlips.bareBytes(name, value) : Optional.empty();
     }
 
-    /** As {@link #ofTopic}, for a setting of running brokers. */
+    /** Like {@link #ofTopic}, for a dynamic broker setting. */
     static String ofBrokers(String name, String value) {
         try {
             return DynamicSettings.named(name).stored(value);
@@ -62,7 +67,7 @@ public final class SettingValues {
         }
     }
 
-    /** A described value for people, such as {@code 7 days} or {@code no limit}. */
+    /** A described value for display, such as {@code 7 days} or {@code no limit}. */
     public static String words(String name, String value) {
         boolean isTime = name.endsWith(".ms");
         if (value.isEmpty() || (!isTime && !name.endsWith(".bytes"))) {

@@ -19,20 +19,21 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 
 /**
- * What a change of settings would do. The factories have the brokers check the change, and change nothing. They block, and throw {@link RequestException}.
+ * The effect that a settings change would have. The factory methods have the brokers validate the change without applying it. They block
+ * and throw {@link RequestException}.
  *
- * @param differences one for each named setting
- * @param risks the topics that would keep less
+ * @param differences one for each setting in the change
+ * @param risks the topics that would retain less
  */
 public record SettingsPreview(List<Difference> differences, List<DeletionRisk> risks) {
-    /** Of no change. */
+    /** The preview of an empty change. */
     public static final SettingsPreview NONE = new SettingsPreview(List.of(), List.of());
 
     private static final String DEFAULT_POLICY = "log.cleanup.policy";
 
-    /** The old and the new value of a setting, as the brokers describe values. A value that is not set at this place is inherited. */
+    /** A setting's old and new value, as brokers describe them. A value that is not set at this level is inherited. */
     public record Difference(String name, String before, boolean wasInherited, String after, boolean isInherited) {
-        /** For people: {@code retention.ms: 7 days (inherited) -> 1 hour}. */
+        /** For display: {@code retention.ms: 7 days (inherited) -> 1 hour}. */
         public String text() {
             return name + ": " + words(before, wasInherited)
                     + (before.equals(after) && wasInherited == isInherited
@@ -45,7 +46,7 @@ public record SettingsPreview(List<Difference> differences, List<DeletionRisk> r
         }
     }
 
-    /** Of changes that set or delete settings of a topic. */
+    /** Previews setting or deleting topic settings. */
     public static SettingsPreview ofTopic(ClusterAccess cluster, String topic, List<Change> changes) {
         if (changes.isEmpty()) {
             return NONE;
@@ -61,7 +62,7 @@ public record SettingsPreview(List<Difference> differences, List<DeletionRisk> r
                         .toList());
     }
 
-    /** The same for one running broker, or for all. The risks are those of the topics that the user may see. */
+    /** The same for one running broker or for all. The risks cover the topics that the user may see. */
     public static SettingsPreview ofBrokers(ClusterAccess cluster, Optional<BrokerId> broker, List<Change> changes) {
         var _ = cluster.validate(new AlterBrokerConfig(broker, changes, false, true));
         Metadata.Result metadata = cluster.ask(new Metadata(

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The plan to delete all records that a topic has now.
+ * A plan to delete all of a topic's current records.
  *
- * @param ends the offsets for {@link io.gokafka.api.request.DeleteRecords}, in the order of the partitions
+ * @param ends the offsets for {@link io.gokafka.api.request.DeleteRecords}, in partition order
  */
 public record TopicEmptying(Metadata.Topic topic, Map<TopicPartition, Long> ends, RecordLoss loss) {
-    /** Changes nothing, and blocks. Throws {@link RequestException} when the topic's settings forbid the deletion, or a partition does not answer. */
+    /**
+     * Blocks, and changes nothing. Throws {@link RequestException} if the topic's settings forbid deletion or a partition does not respond.
+     */
     public static TopicEmptying plan(ClusterAccess cluster, String name) {
         Metadata.Topic topic = cluster.topic(name);
         check(name, topic.configs());

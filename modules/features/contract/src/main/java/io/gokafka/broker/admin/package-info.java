@@ -1,4 +1,7 @@
-/** The operations that the commands, {@code apply} and the console share. They reach the cluster by requests, with the rights of their user. */
+/**
+ * Administrative operations shared by the CLI, {@code apply} and the console. They reach the cluster through requests, with their user's
+ * permissions.
+ */
 @NullMarked
 package io.gokafka.broker.admin;
 

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What another registry holds.
+ * The content of another registry.
  *
  * @param versions sorted by version within each subject
- * @param settings by subject, and those of {@link SchemaSettings#REGISTRY}
- * @param notes what the registry has and an import leaves out, for people
- * @param unread the subjects and the versions that the registry has listed, and then has not found
+ * @param settings by subject, plus those of {@link SchemaSettings#REGISTRY}
+ * @param notes what the registry has but an import omits, for display
+ * @param unread the subjects and versions that the registry listed but then could not find
  * @param hidesSubjects whether the login may read only some subjects, so that the registry may have omitted others from its list
  */
 public record OtherRegistry(
@@ -27,7 +27,7 @@ public record OtherRegistry(
     /** One version of a subject. */
     public record Version(
             String subject, int version, int id, SchemaDefinition schema, Optional<UUID> guid, boolean deleted) {
-        /** The same as the registry's own listings have it. The time of the registration is unknown. */
+        /** Converts to the form used in gokafka's own listings. The registration time is unknown. */
         public ListSchemas.Entry entry() {
             return new ListSchemas.Entry(
                     new SchemaVersion(subject, version, id, schema.type(), deleted, 0, guid), schema);

@@ -15,9 +15,9 @@ public final class ReferenceOrder {
     private ReferenceOrder() {}
 
     /**
-     * Each version comes after those that it references, and after the earlier versions of its subject.
+     * Puts each version after those that it references, and after the earlier versions of its subject.
      *
-     * @param versions within each subject in ascending order
+     * @param versions in ascending order within each subject
      */
     public static <T> List<T> of(List<T> versions, Function<T, ListSchemas.Entry> entryOf) {
         Map<String, Deque<T>> waiting = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.gokafka.broker.registry;
 
-/** Another registry cannot be read. The message says why and what to do, and holds no secret. */
+/** Another registry cannot be read. The message says why and what to do, and contains no secrets. */
 public final class RegistryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,7 @@ public final class RegistryException extends RuntimeException {
     public enum Kind {
         /** The URL is malformed. */
         BAD_URL,
-        /** The answer stays the same until somebody changes the registry or the login. */
+        /** The registry rejected the request, and will until it or the login is changed. */
         REFUSED,
         /** The registry is unreachable, slow or overloaded. */
         NO_ANSWER,

@@ -30,8 +30,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
- * Reads from another registry's REST API. Follows no redirect, so the login goes only to the address that the user has named. Failures are
- * {@link RegistryException}s. Safe for use by several threads.
+ * Reads from another registry's REST API. It follows no redirects, so credentials go only to the address that the user gave. Throws {@link
+ * RegistryException}. Thread-safe.
  */
 public final class RegistryHttp implements AutoCloseable {
     private static final int MAX_BYTES = 32 << 20;
@@ -40,14 +40,14 @@ public final class RegistryHttp implements AutoCloseable {
     private static final Set<Integer> PASSING = Set.of(429, 500, 502, 503, 504);
     private static final int MAX_QUOTED = 300;
 
-    /** The flags that the user has given the URL and the file with the login by, for messages. */
+    /** The flags with which the user gave the URL and the login file, for error messages. */
     public record Flags(String url, String file) {}
 
     /**
-     * How to log in.
+     * How to authenticate.
      *
-     * @param tls empty for the authorities that the JDK knows
-     * @param authorization gives the value of that header
+     * @param tls empty to use the JDK's trusted authorities
+     * @param authorization supplies the value of the Authorization header
      */
     public record Login(Optional<SSLContext> tls, Optional<Supplier<String>> authorization) {
         /** No login. */
@@ -60,7 +60,7 @@ public final class RegistryHttp implements AutoCloseable {
     private final Flags flags;
     private final HttpClient http;
 
-    /** The timeout holds for each request. Nothing is connected yet. */
+    /** Does not connect yet. The timeout applies to each request. */
     public RegistryHttp(String url, Login login, Duration timeout, Flags flags) {
         this.address = address(url, flags);
         this.login = login;
@@ -71,7 +71,7 @@ public final class RegistryHttp implements AutoCloseable {
         http = builder.build();
     }
 
-    /** Checks a URL. The messages quote no URL, as a URL may hold a password. */
+    /** Validates a URL. Error messages do not quote it, since it may contain a password. */
     public static URI address(String url, Flags flags) {
         if (url.contains("@")) {
             throw new RegistryException(
@@ -95,18 +95,18 @@ public final class RegistryHttp implements AutoCloseable {
                 return uri;
             }
         } catch (URISyntaxException e) {
-            // The same message as for the other faults.
+            // Reported below, like any other invalid URL.
         }
         throw new RegistryException(
                 Kind.BAD_URL, flags.url() + " must be a single URL, such as http://HOST:8081 or https://HOST/PATH");
     }
 
-    /** A subject as one segment of a path. */
+    /** Encodes a subject as a path segment. */
     static String segment(String subject) {
         return URLEncoder.encode(subject, UTF_8).replace("+", "%20");
     }
 
-    /** The answer to a GET; empty for status 404. */
+    /** The response to a GET, or empty for status 404. */
     Optional<JsonElement> find(String path) {
         HttpResponse<String> answer = answer(path);
         if (answer.statusCode() == 404) {
@@ -118,7 +118,7 @@ public final class RegistryHttp implements AutoCloseable {
         return Optional.of(json(answer.body()).orElseThrow(() -> notARegistry(path)));
     }
 
-    /** Whether the registry denies the login a GET. */
+    /** Whether the registry denies this GET to the login. */
     boolean forbids(String path) {
         HttpResponse<String> answer = answer(path);
         if (PASSING.contains(answer.statusCode())) {
@@ -127,12 +127,12 @@ public final class RegistryHttp implements AutoCloseable {
         return answer.statusCode() == 401 || answer.statusCode() == 403;
     }
 
-    /** Whether the registry has a schema with an id. */
+    /** Whether the registry has a schema with this ID. */
     public boolean hasId(int id) {
         return find("/schemas/ids/" + id).isPresent();
     }
 
-    /** Fails unless the URL leads to a registry that takes the login. */
+    /** Fails unless the URL points to a registry that accepts the login. */
     public void check() {
         String path = "/subjects?limit=1";
         if (find(path).filter(JsonElement::isJsonArray).isEmpty()) {
@@ -140,7 +140,7 @@ public final class RegistryHttp implements AutoCloseable {
         }
     }
 
-    /** For an answer that has another form than a registry's. */
+    /** The exception for a response that does not look like a registry's. */
     RegistryException notARegistry(String path) {
         return new RegistryException(
                 Kind.REFUSED,

@@ -30,14 +30,14 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all of another registry, by the routes that Confluent's, Redpanda's and Karapace's registries have in common. For one use. */
+/** Reads the entire content of another registry, using the routes that Confluent, Redpanda and Karapace have in common. Single use. */
 public final class RegistryReader {
     private static final int AT_ONCE = 8;
 
-    /** Confluent's registry may cut a longer list of subjects, and then takes an offset. */
+    /** Confluent's registry may truncate a longer subject list, and then accepts an offset. */
     private static final int PERHAPS_CUT = 1000;
 
-    /** The names of subjects in other contexts begin so. Each context has ids of its own. */
+    /** The prefix of subjects in other contexts, each of which has its own IDs. */
     private static final String CONTEXT = ":.";
 
     /** A registry omits the subjects that a login may not read from its list, but rejects a request for any such name. */
@@ -49,19 +49,19 @@ public final class RegistryReader {
     private final AtomicInteger withRules = new AtomicInteger();
     private final Set<String> unread = new ConcurrentSkipListSet<>();
 
-    /** Many subjects share a schema, which is kept once. */
+    /** Deduplicates schemas, since many subjects share one. */
     private final Map<SchemaDefinition, SchemaDefinition> shared = new ConcurrentHashMap<>();
 
     private final AtomicLong characters = new AtomicLong();
     private final long maxCharacters;
 
-    /** A reader that has asked nothing yet. It fails when the different schemas have more characters than allowed. */
+    /** Sends no request yet. Reading fails if the distinct schemas exceed {@code maxCharacters}. */
     public RegistryReader(RegistryHttp http, long maxCharacters) {
         this.maxCharacters = maxCharacters;
         this.http = http;
     }
 
-    /** All subjects of the default context. The registry is read piece by piece, so changes during the reading may be missing. */
+    /** Reads all subjects in the default context. This takes many requests, so concurrent changes may be missed. */
     public OtherRegistry read() {
         Set<String> all = subjects();
         List<String> subjects =
@@ -101,11 +101,12 @@ public final class RegistryReader {
         }
     }
 
-    /** The full list is read first. So a version that is registered between the two requests is not taken for a deleted one. */
+    /** The full list is read first, so that a version registered between the two requests is not mistaken for a deleted one. */
     private List<Listed> listed(String subject) {
         String path = "/subjects/" + RegistryHttp.segment(subject) + "/versions";
         List<Integer> all = list(path + "?deleted=true", JsonElement::getAsInt).orElse(List.of());
-        // Some registries list a subject that has only settings. A name with escapes is rather lost on the way.
+        // Some registries list subjects that have only settings. But a name that needs escaping was more likely mangled
+        // in transit.
         if (all.isEmpty() && !RegistryHttp.segment(subject).equals(subject)) {
             unread.add(subject);
         }
@@ -116,7 +117,7 @@ public final class RegistryReader {
                 .toList();
     }
 
-    /** Empty when the version was removed since it was listed. */
+    /** Empty if the version was removed after it was listed. */
     private Optional<Version> version(Listed listed) {
         String path = "/subjects/" + RegistryHttp.segment(listed.subject()) + "/versions/" + listed.version()
                 + "?deleted=true";
@@ -190,7 +191,7 @@ public final class RegistryReader {
                 required(json, "version").getAsInt());
     }
 
-    /** A source is often made read-only for the move, and some registries then tell that mode for each subject. */
+    /** A source is often made read-only for a migration, and some registries then report that mode for every subject. */
     private boolean copiesModes(List<String> notes) {
         try {
             return !isReadOnly("/mode");
@@ -234,7 +235,7 @@ public final class RegistryReader {
         try {
             return answer.map(read);
         } catch (IllegalStateException | UnsupportedOperationException | IllegalArgumentException e) {
-            throw http.notARegistry(path); // Gson's exceptions for a value of another kind
+            throw http.notARegistry(path); // Gson's exceptions for a value of the wrong type
         }
     }
 

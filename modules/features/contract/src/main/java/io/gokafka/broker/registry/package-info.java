@@ -1,4 +1,4 @@
-/** Reads another schema registry by its REST API, for links and for the command {@code schemas import}. */
+/** Reads another schema registry through its REST API, for links and {@code schemas import}. */
 @NullMarked
 package io.gokafka.broker.registry;
 

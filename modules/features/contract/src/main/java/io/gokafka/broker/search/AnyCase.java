@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Tells whether a text contains another in any case. The time is linear, whatever both texts are. Immutable. */
+/** A case-insensitive substring search, in linear time for any input. Immutable. */
 public final class AnyCase implements TextSearch {
-    /** The JDK's search is faster as a rule, but its worst time is the product of both lengths. */
+    /** The JDK's search is usually faster, but its worst case is the product of both lengths. */
     private static final long MAX_JDK_STEPS = 1 << 24;
 
     private final String wanted;
 
-    /** For each length of a partial match, the length of the next shorter one (Knuth, Morris and Pratt). */
+    /** The Knuth-Morris-Pratt failure function: for each partial match length, the next shorter one. */
     private final int[] shorter;
 
-    /** Looks for this text. */
+    /** Searches for this text. */
     public AnyCase(String search) {
         wanted = lower(search);
         shorter = new int[wanted.length() + 1];
@@ -59,7 +59,7 @@ public final class AnyCase implements TextSearch {
         return wanted.charAt(length) == next ? length + 1 : 0;
     }
 
-    /** The JDK takes quadratic time for a text of dotted capital Is or of capital sigmas. Without the first, the length stays the same. */
+    /** The JDK takes quadratic time on runs of dotted capital I or capital sigma. Replacing the former also preserves the length. */
     private static String lower(String text) {
         return text.replace('İ', 'i').replace('Σ', 'σ').replace('ς', 'σ').toLowerCase(Locale.ROOT);
     }

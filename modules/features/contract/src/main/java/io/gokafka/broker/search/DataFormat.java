@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How the bytes of keys or values are read. The numbers, {@link #BOOLEAN} and {@link #UUID} are as Kafka's serializers write them.
+ * How the bytes of keys or values are interpreted. The numeric formats, {@link #BOOLEAN} and {@link #UUID} match Kafka's serializers.
  *
- * <p>Threading: immutable. Errors: {@link IllegalArgumentException}, with a message for the user.
+ * <p>Immutable. The methods throw {@link IllegalArgumentException}, with a message for the user.
  */
 public enum DataFormat {
-    /** As {@link #SCHEMA}; bytes that no schema decodes get {@linkplain #guess a guess}. */
+    /** Like {@link #SCHEMA}, but falls back to {@linkplain #guess a guess} for bytes that no schema decodes. */
     AUTO,
-    /** By the schema that the bytes or a header name. */
+    /** Decoded with the schema named in the bytes or a header. */
     SCHEMA,
     STRING,
     HEX,
@@ -30,16 +30,16 @@ public enum DataFormat {
     BOOLEAN,
     /** The 36 characters of Kafka's {@code UUIDSerializer}. */
     UUID,
-    /** 16 bytes, the most significant first. */
+    /** 16 bytes, most significant first. */
     BINARY_UUID;
 
     private static final int UUID_BYTES = 16;
     private static final int UUID_CHARACTERS = 36;
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /** Bytes as people read them. {@link DataFormat#encode} gives the bytes back. */
+    /** A readable form of some bytes, which {@link DataFormat#encode} reverses. */
     public record Formatted(DataFormat format, String text) {
-        /** Whether the text stands in JSON without quotes. */
+        /** Whether the text appears unquoted in JSON. */
         public boolean isLiteral() {
             return switch (format) {
                 case SHORT, INT, LONG, BOOLEAN -> true;
@@ -49,7 +49,7 @@ public enum DataFormat {
         }
     }
 
-    /** The format of a {@link #word}, or of the name of one of Kafka's serializers or deserializers. */
+    /** Looks up a format by its {@link #word}, or by the name of a Kafka serializer or deserializer. */
     public static DataFormat named(String name) {
         String word = name.toLowerCase(Locale.ROOT)
                 .replace("org.apache.kafka.common.serialization.", "")
@@ -62,7 +62,7 @@ public enum DataFormat {
                         + Stream.of(values()).map(DataFormat::word).collect(Collectors.joining(", "))));
     }
 
-    /** Takes 8 bytes for a long between -2^48 and 2^48, such as a count or a time. No text begins as those bytes do. */
+    /** Reads 8 bytes as a long if it is between -2^48 and 2^48, such as a count or a timestamp. No text starts with such bytes. */
     public static Optional<Formatted> guess(byte[] bytes) {
         boolean isSmallLong = bytes.length == Long.BYTES && bytes[0] == bytes[1] && (bytes[0] == 0 || bytes[0] == -1);
         return isSmallLong ? Optional.of(LONG.decode(bytes)) : Optional.empty();
@@ -73,12 +73,12 @@ public enum DataFormat {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether the schema registry decodes this format. {@link #decode} and {@link #encode} refuse such a format. */
+    /** Whether this format is decoded through the schema registry, in which case {@link #decode} and {@link #encode} reject it. */
     public boolean usesSchemas() {
         return this == AUTO || this == SCHEMA;
     }
 
-    /** Reads bytes, or says why they do not fit. */
+    /** Decodes bytes, or explains why they do not fit the format. */
     public Formatted decode(byte[] bytes) {
         return new Formatted(
                 this,
@@ -107,7 +107,7 @@ public enum DataFormat {
                 });
     }
 
-    /** The bytes of a text as {@link #decode} gives it. */
+    /** The inverse of {@link #decode}. */
     public byte[] encode(String text) {
         String word = text.strip();
         try {

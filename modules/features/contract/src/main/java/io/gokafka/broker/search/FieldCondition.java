@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Compares one JSON field with a constant. The JSON is read once, and no tree is built. Immutable. */
+/** Compares one JSON field with a constant, in a single pass and without building a tree. Immutable. */
 final class FieldCondition {
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,80}(\\.\\d{1,80})?([eE][+-]?\\d{1,4})?");
 
@@ -44,8 +44,8 @@ final class FieldCondition {
     }
 
     /**
-     * The places of the first {@code most} values that meet the condition, as {@code $.items[1].sku}. A text that is no JSON has no fields. A
-     * condition without a path takes such a text as it is.
+     * The paths of the first {@code most} matching values, such as {@code $.items[1].sku}. Text that is not JSON has no fields, but a
+     * condition without a path applies to the text itself.
      */
     List<String> matches(String text, int most) {
         List<String> found = new ArrayList<>();
@@ -57,7 +57,7 @@ final class FieldCondition {
                 return found;
             }
         } catch (IOException _) {
-            // The text is not JSON, so the text has no fields. A StringReader has no other failure.
+            // The text is not JSON, so it has no fields. A StringReader cannot fail in any other way.
         }
         return path.isEmpty() && holds(text) ? List.of("$") : List.of();
     }
@@ -106,7 +106,7 @@ final class FieldCondition {
         };
     }
 
-    /** A number in a string counts as a number, because Protobuf's JSON has 64-bit numbers in strings. */
+    /** A number in a string counts as a number, because Protobuf's JSON encodes 64-bit numbers as strings. */
     private boolean holds(String value) {
         if (operator.equals("~")) {
             return contains.test(value);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a filter such as {@code customer.country = DE and total > 100}. {@code docs/guides/console.md} has the syntax. For one use. */
+/** Parses a filter such as {@code customer.country = DE and total > 100}. See {@code docs/guides/console.md} for the syntax. Single use. */
 final class FilterParser {
     private static final int MAX_CONDITIONS = 8;
     private static final Pattern SPACE = Pattern.compile("\\s*");
@@ -30,7 +30,7 @@ final class FilterParser {
         this.text = text;
     }
 
-    /** The alternatives of a filter. All conditions of one alternative must hold. A blank filter has no alternatives. */
+    /** The filter's alternatives, each a list of conditions that must all hold. A blank filter has none. */
     static List<List<FieldCondition>> parse(String filter) {
         return filter.isBlank() ? List.of() : new FilterParser(filter).alternatives();
     }

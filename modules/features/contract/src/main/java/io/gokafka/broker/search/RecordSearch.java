@@ -10,15 +10,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which records are wanted: those that contain a text, and whose JSON fields pass a filter. The time is linear in the size of a record.
+ * Matches records that contain a text and whose JSON fields pass a filter, in time linear in the record size.
  *
- * <p>Threading: immutable. The methods do CPU work, which a broker keeps off its virtual threads.
+ * <p>Threading: immutable. The methods are CPU-bound, so a broker keeps them off its virtual threads.
  */
 public final class RecordSearch {
     private static final int MAX_LENGTH = 256;
     private static final int MAX_HITS = 50;
 
-    /** Where the text is searched for. */
+    /** The part of a record to search. */
     public enum Part {
         ALL,
         KEY,
@@ -31,11 +31,11 @@ public final class RecordSearch {
     private final List<List<FieldCondition>> filter;
 
     /**
-     * Makes a search.
+     * Creates a search.
      *
-     * @param search a text in any case, or a regular expression of RE2; empty finds all records
-     * @param filter conditions on JSON fields, as {@code docs/guides/console.md} describes them; empty passes all records
-     * @throws RequestException when the search or the filter is invalid or too long; the message says what to do
+     * @param search case-insensitive text or an RE2 regular expression; empty matches all records
+     * @param filter conditions on JSON fields, as described in {@code docs/guides/console.md}; empty passes all records
+     * @throws RequestException if the search or filter is invalid or too long, with a message that says what to do
      */
     public RecordSearch(String search, boolean isRegex, Part in, String filter) {
         if (search.length() > MAX_LENGTH || filter.length() > MAX_LENGTH) {
@@ -49,17 +49,17 @@ public final class RecordSearch {
         this.filter = FilterParser.parse(filter);
     }
 
-    /** Whether every record is wanted. */
+    /** Whether every record matches. */
     public boolean findsAll() {
         return search == null && filter.isEmpty();
     }
 
     /**
-     * Whether a record is wanted. The key and the value are asked for only when they are needed, and perhaps several times.
+     * Whether a record matches. The key and value are requested only when needed, and possibly more than once.
      *
-     * @param key gives the key's decoded form if it has one, else its bytes as UTF-8; null when there is no key
+     * @param key supplies the decoded key, or else its bytes as UTF-8, or null if there is no key
      * @param value the same for the value
-     * @throws RequestException when a regular expression would run too long on this record
+     * @throws RequestException if a regular expression would run too long on this record
      */
     public boolean test(Supplier<@Nullable String> key, Supplier<@Nullable String> value, List<Header> headers) {
         return contains(key, value, headers)
@@ -69,7 +69,7 @@ public final class RecordSearch {
                                         all.stream().allMatch(each -> holds(each, each.isOnKey() ? key : value))));
     }
 
-    /** Where the search finds something in the text of a key, a value or a header. */
+    /** Where the search matches in the text of a key, value or header. */
     public List<TextSearch.Hit> hits(Part part, String text) {
         TextSearch wanted = search;
         if (wanted == null || !looksAt(part)) {
@@ -81,7 +81,7 @@ public final class RecordSearch {
                 .orElseGet(() -> wanted.hits(text, MAX_HITS));
     }
 
-    /** The JSON values of a key or a value that meet a condition of the filter, as {@code $.items[1].sku}. */
+    /** The paths of the JSON values in a key or value that match a filter condition, such as {@code $.items[1].sku}. */
     public List<String> fields(Part part, String text) {
         return filter.stream()
                 .flatMap(List::stream)

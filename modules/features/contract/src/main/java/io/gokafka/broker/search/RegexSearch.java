@@ -9,14 +9,14 @@ import io.gokafka.api.request.RequestException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A regular expression of RE2, which takes linear time. An expression that would run long throws {@link RequestException}. */
+/** An RE2 regular expression, which runs in linear time. Throws {@link RequestException} if it would still run too long. */
 final class RegexSearch implements TextSearch {
     private static final int MAX_PROGRAM = 500;
 
-    /** The size of a pattern times that of a text; about a second at worst. */
+    /** The limit on pattern size times text length, which takes about a second at worst. */
     private static final long MAX_STEPS = 100_000_000;
 
-    /** The same for all hits in one text. The search for each hit may read to the end of the text. */
+    /** The same limit for finding all hits in a text, where each hit may scan to the end. */
     private static final long MAX_HIT_STEPS = 2_000_000;
 
     private static final String TOO_LONG = "this regular expression is too expensive; use smaller repetition counts";

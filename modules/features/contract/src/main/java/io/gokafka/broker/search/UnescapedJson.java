@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * JSON whose escapes are replaced by their characters. Many writers escape all letters beyond ASCII, and people search for the letters.
+ * JSON with its escapes decoded. Many writers escape all non-ASCII characters, but users search for the characters themselves.
  *
- * @param source the JSON as it was written; may be cut
+ * @param source the original JSON, which may be truncated
  */
 record UnescapedJson(String source, String text) {
     private static final String NAMES = "\"\\/bfnrt";
     private static final String CHARACTERS = "\"\\/\b\f\n\r\t";
     private static final int HEX_ESCAPE = 6;
 
-    /** Empty for text that has no escape, or does not begin as JSON does. */
+    /** Empty if the text has no escapes or does not start like JSON. */
     static Optional<UnescapedJson> of(String source) {
         if (source.indexOf('\\') < 0 || "{[\"".indexOf(source.stripLeading().charAt(0)) < 0) {
             return Optional.empty();
@@ -34,7 +34,7 @@ record UnescapedJson(String source, String text) {
         return Optional.of(new UnescapedJson(source, text.toString()));
     }
 
-    /** Where hits in the text stand in the source. The hits are sorted, and do not overlap. */
+    /** Maps hits in the text to positions in the source. The hits must be sorted and must not overlap. */
     List<TextSearch.Hit> inSource(List<TextSearch.Hit> hits) {
         List<TextSearch.Hit> moved = new ArrayList<>();
         int inText = 0;

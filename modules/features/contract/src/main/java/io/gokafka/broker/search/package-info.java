@@ -1,4 +1,4 @@
-/** Searches in records, and filters on their JSON fields. The console and {@code gokafka consume} share them, so both find the same records. */
+/** Record search and JSON field filters. The console and {@code gokafka consume} share them, so both find the same records. */
 @NullMarked
 package io.gokafka.broker.search;
 

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Exports and imports ACLs. Each imported change stands in the audit log. */
+/** Exports and imports ACLs. Every imported change is written to the audit log. */
 record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
     private static final int AT_ONCE = 1_000;
 
@@ -108,7 +108,7 @@ record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
         return new ImportReport(there.size(), findings);
     }
 
-    /** Without all of the denials nothing is added, and only ACLs that allow are removed. Pure. */
+    /** Unless all deny ACLs can be imported, nothing is added and only allow ACLs are removed. Pure. */
     static MarkedChanges<Acl, Boolean> plan(
             Map<Acl, Boolean> there, Map<Acl, Boolean> here, boolean isWhole, Set<String> marks, boolean overwrites) {
         Map<Acl, Boolean> wanted = new LinkedHashMap<>(there);
@@ -120,7 +120,7 @@ record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
         return MarkedChanges.of(wanted, present, marks, overwrites, (acl, _) -> Marks.of(write(new ByteWriter(), acl)));
     }
 
-    /** The ACLs that gokafka lacks. Pure. */
+    /** The ACLs that gokafka does not support. Pure. */
     static List<Finding> leftOut(SourceAccess.Acls source) {
         return Stream.concat(
                         source.foreign().stream(),
@@ -140,7 +140,7 @@ record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
                 .toList();
     }
 
-    /** An operator may lock the clients out of the source's topic once that topic is promoted here. */
+    /** Once a topic is promoted here, an operator may lock clients out of it at the source. */
     private static Map<Acl, Boolean> followed(List<Acl> acls, AclRules state, ImportTerms terms) {
         Map<Acl, Boolean> followed = new LinkedHashMap<>();
         for (Acl acl : acls) {
@@ -156,7 +156,7 @@ record AclState(ClusterCaller cluster) implements PortableState<AclRules> {
         return followed;
     }
 
-    /** At no moment do the ACLs allow what neither the old nor the new ACLs allow. */
+    /** Orders the changes so that nothing is ever allowed that both the old and the new ACLs deny. */
     private void write(MarkedChanges<Acl, Boolean> changes, String importer) throws InterruptedException {
         Set<Acl> added = changes.put().keySet();
         for (boolean allows : List.of(false, true)) {

@@ -11,14 +11,14 @@ import io.gokafka.broker.request.ClusterCaller;
 import java.time.Duration;
 
 /**
- * Lets this broker catch up with the metadata before another cluster reads from this broker. That cluster would otherwise copy a revoked ACL, or
- * miss a new partition. Safe for use by several threads; blocks.
+ * Catches this broker up with the metadata before another cluster reads from it. That cluster could otherwise copy a revoked ACL or miss a
+ * new partition. Thread-safe; blocks.
  */
 record CurrentMetadata(ClusterCaller cluster) {
-    /** For a leader, and again for the leader's entries. A link that is refused has time to ask another broker. */
+    /** Applies once to finding a leader and once to catching up. It leaves a rejected link time to try another broker. */
     private static final Duration WAIT = Duration.ofSeconds(3);
 
-    /** Answers the kind {@link ExportState#METADATA}. Another broker gets the committed index, and a client gets no data. */
+    /** Handles the kind {@link ExportState#METADATA}. Another broker gets the committed index, and a client gets no data. */
     byte[] export(RequestContext reader) throws InterruptedException {
         if (cluster.kernel().leader().isBroker(reader)) {
             return new ByteWriter().number(confirmedHere()).toBytes();
@@ -27,7 +27,7 @@ record CurrentMetadata(ClusterCaller cluster) {
         return new byte[0];
     }
 
-    /** Returns when the image has all that was committed before the call. Throws {@link RequestException} otherwise. */
+    /** Returns once the image includes everything committed before the call, or throws {@link RequestException}. */
     void await() throws InterruptedException {
         long index = ClusterCaller.retry(WAIT, WAIT.dividedBy(30), ClusterCaller.NOT_DONE, _ -> confirmedByLeader());
         cluster.awaitMetadata(index, WAIT);

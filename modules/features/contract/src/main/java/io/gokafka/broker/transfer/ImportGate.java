@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Lets imported positions through in the order in which they were read. A request of a replaced leader of the metadata, or one that was
- * delayed, would otherwise overwrite the positions of a promotion with older ones.
+ * Admits imported positions only in the order in which they were read. Otherwise a delayed request, or one from a deposed metadata leader,
+ * could overwrite a promotion's positions with older ones.
  *
- * <p>Threading: safe for use by several threads; does not block. Ask at the place that orders the writes.
+ * <p>Threading: thread-safe; does not block. Call it where the writes are ordered.
  */
 public final class ImportGate {
     private static final Comparator<Reading> LATER =
@@ -31,20 +31,20 @@ public final class ImportGate {
     private final Supplier<ClusterImage> image;
     private final LongSupplier knownTerm;
 
-    /** By the topic's id. */
+    /** By topic ID. */
     private final Map<UUID, Reading> latest = new HashMap<>();
 
-    /** The {@code knownTerm} is the latest term of the metadata that this broker knows. */
+    /** {@code knownTerm} supplies the latest metadata term that this broker knows. */
     public ImportGate(Supplier<ClusterImage> image, LongSupplier knownTerm) {
         this.image = image;
         this.knownTerm = knownTerm;
     }
 
     /**
-     * Notes a reading of the positions in some partitions.
+     * Records a read of the positions in these partitions.
      *
-     * @param topicIds the topics that the sender means
-     * @throws RequestException {@code FENCED_TERM} when a later reading has come first; {@code UNKNOWN_TOPIC} when a topic is no copy
+     * @param topicIds the topics that the sender refers to
+     * @throws RequestException {@code FENCED_TERM} if a later read arrived first; {@code UNKNOWN_TOPIC} if a topic is not a mirror topic
      */
     public synchronized void admit(Collection<TopicPartition> partitions, List<UUID> topicIds, long term, long round) {
         ClusterImage now = image.get();

@@ -3,17 +3,17 @@ package io.gokafka.broker.transfer;
 import java.util.List;
 
 /**
- * What an import has come to.
+ * The result of an import.
  *
- * @param entries how many offsets, settings, schemas, ACLs or quotas of the other cluster were looked at
- * @param heapBytes of a dry run: what the import would add to the heap; see {@link PortableState#checkRoom}
+ * @param entries the number of the other cluster's offsets, settings, schemas, ACLs or quotas that were examined
+ * @param heapBytes in a dry run, how much heap the import would take; see {@link PortableState#checkRoom}
  */
 public record ImportReport(int entries, List<Finding> findings, long heapBytes) {
     public ImportReport {
         findings = List.copyOf(findings);
     }
 
-    /** Of an import whose heap is not counted. */
+    /** The result of an import that does not count its heap usage. */
     public ImportReport(int entries, List<Finding> findings) {
         this(entries, findings, 0);
     }

@@ -11,16 +11,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What one import may touch.
+ * What one import may change.
  *
- * @param importer for the audit log, such as {@code link old}
- * @param copies by name, the topics whose positions are imported
- * @param ownsTopic whether a name belongs to the importer: the topic is a copy, was a copy, or will be one
- * @param promoted the names of the topics that have left the importer. Nothing about those topics is changed any more
- * @param overwrites whether settings, ACLs and quotas without a mark follow the other cluster too
- * @param term in which this broker leads the metadata
- * @param round rises with each reading of the other cluster
- * @param isDryRun whether nothing is changed. What would change is reported as {@link Finding.Kind#DIFFERS}
+ * @param importer the name for the audit log, such as {@code link old}
+ * @param copies the topics whose positions are imported, by name
+ * @param ownsTopic whether a name belongs to the importer, because the topic is, was or will be its mirror topic
+ * @param promoted the topics that have left the importer; nothing about them is changed
+ * @param overwrites whether unmarked settings, ACLs and quotas also follow the other cluster
+ * @param term this broker's term as metadata leader
+ * @param round increases with each read of the other cluster
+ * @param isDryRun whether to change nothing, and report the differences as {@link Finding.Kind#DIFFERS}
  */
 public record ImportTerms(
         String importer,
@@ -33,19 +33,19 @@ public record ImportTerms(
         long round,
         boolean isDryRun) {
     /**
-     * A read-only copy of a topic.
+     * A read-only mirror topic.
      *
-     * @param ends by partition, the offset after the last copied record. A partition whose positions must stay as they are is left out
+     * @param ends the end offset of each partition. Partitions whose positions must not change are omitted
      */
     public record Copy(UUID id, Map<Integer, Long> ends) {}
 
-    /** No imported position lies beyond this offset; empty for a partition that the import leaves alone. */
+    /** The upper bound for imported positions, or empty if the import leaves the partition alone. */
     public Optional<Long> end(TopicPartition partition) {
         return Optional.ofNullable(copies.get(partition.topic()))
                 .map(copy -> copy.ends().get(partition.partition()));
     }
 
-    /** The ids of the topics of some partitions. */
+    /** The topic IDs of these partitions. */
     public List<UUID> topicIds(Collection<TopicPartition> partitions) {
         return partitions.stream()
                 .flatMap(partition -> Stream.ofNullable(copies.get(partition.topic())))
@@ -54,7 +54,7 @@ public record ImportTerms(
                 .toList();
     }
 
-    /** The ids of all copies. */
+    /** The IDs of all mirror topics. */
     public List<UUID> topicIds() {
         return copies.values().stream().map(Copy::id).toList();
     }

@@ -10,26 +10,27 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * How some entries here follow those of another cluster. An entry belongs to the importer while the importer has a mark of its key and value. So
- * an entry that an operator has added or changed stays. An entry that is equal in both clusters gets a mark. Immutable.
+ * The changes that make this cluster's entries follow another cluster's. An entry belongs to the importer as long as the importer has a
+ * mark for its key and value, so entries that an operator added or changed are kept. An entry that is equal in both clusters gets a mark.
+ * Immutable.
  *
  * @param <K> an entry's key
  * @param <V> an entry's value
  * @param put the entries to add or change
  * @param removed the keys to remove
- * @param kept the keys that have a value of this cluster's own, and another value or none there
+ * @param kept the keys that keep this cluster's value, although the other cluster has a different one or none
  * @param newMarks to add before the changes
  * @param oldMarks to remove after the changes
  */
 public record MarkedChanges<K, V>(
         Map<K, V> put, List<K> removed, List<K> kept, List<String> newMarks, List<String> oldMarks) {
-    /** Makes changes. */
+    /** Writes the changes. */
     public interface Writer {
-        /** Returns when the changes are durable. */
+        /** Returns once the changes are durable. */
         void write() throws InterruptedException;
     }
 
-    /** Compares the entries. Pure. The changes keep the order of {@code there}. With {@code overwrites}, no entry is kept. */
+    /** Compares the entries, preserving the order of {@code there}. With {@code overwrites}, no entry is kept. Pure. */
     public static <K, V> MarkedChanges<K, V> of(
             Map<K, V> there, Map<K, V> here, Set<String> marks, boolean overwrites, BiFunction<K, V, String> markOf) {
         MarkedChanges<K, V> changes = new MarkedChanges<>(
@@ -68,7 +69,7 @@ public record MarkedChanges<K, V>(
         return Stream.concat(put.keySet().stream(), removed.stream());
     }
 
-    /** Has the changes written between the changes of the marks, if there are any. */
+    /** Adds the new marks, writes any changes, and removes the old marks. */
     public void apply(Marks marks, Writer writer) throws InterruptedException {
         marks.change(newMarks, List.of());
         if (!put.isEmpty() || !removed.isEmpty()) {

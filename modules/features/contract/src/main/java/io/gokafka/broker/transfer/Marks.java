@@ -9,13 +9,15 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Set;
 
-/** Remembers durably which entries an importer has stored, so that the importer can tell those from an operator's. Safe for use by several threads. */
+/** Durably records which entries an importer stored, so that it can tell them from an operator's. Thread-safe. */
 public interface Marks {
 
-    /** The marks now. Cheap. */
+    /** The current marks. Cheap. */
     Set<String> all();
 
-    /** Adds and removes marks. Add a mark before its entry, and remove the mark after its entry. Throws {@link RequestException}. */
+    /**
+     * Adds and removes marks. Add a mark before writing its entry, and remove it after deleting the entry. Throws {@link RequestException}.
+     */
     void change(Collection<String> added, Collection<String> removed) throws InterruptedException;
 
     /** A short mark for an entry. Marks are stored, so the same fields must give the same mark in all versions. */

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The portable state of one broker's kernel and features. Answers {@link ExportState} and {@link ImportState}.
+ * The portable state of a broker's kernel and features. Handles {@link ExportState} and {@link ImportState}.
  *
- * <p>Threading: the thread that starts the broker adds; afterwards safe for use by several threads.
+ * <p>Threading: states are added on the startup thread; afterward it is thread-safe.
  */
 public final class PortableStates {
     private static final String SETTINGS_STAY =
@@ -29,7 +29,7 @@ public final class PortableStates {
     private final ImportGate gate;
     private final CurrentMetadata current;
 
-    /** The state of one broker. The first call adds the kernel's state, and the handlers of the requests. A feature may keep this object. */
+    /** The broker's single instance, which a feature may keep. The first call registers the kernel's state and the request handlers. */
     public static PortableStates of(FeatureContext context) {
         return context.shared(PortableStates.class, () -> new PortableStates(context.kernel(), context.leftBehind()));
     }
@@ -60,14 +60,14 @@ public final class PortableStates {
         return state.export(request.part(), reader);
     }
 
-    /** Adds a feature's state. Throws {@link IllegalStateException} when the kind is there already. */
+    /** Adds a feature's state. Throws {@link IllegalStateException} if its kind is already registered. */
     public void add(PortableState<?> state) {
         if (byKind.putIfAbsent(state.kind(), state) != null) {
             throw new IllegalStateException("two features registered state of kind " + state.kind());
         }
     }
 
-    /** The state with values of a class; empty when the broker runs without that feature. */
+    /** Looks up a state by its value class; empty if the broker runs without that feature. */
     @SuppressWarnings("unchecked") // a state names the class of its values
     public <S> Optional<PortableState<S>> find(Class<S> type) {
         return byKind.values().stream()
@@ -81,12 +81,12 @@ public final class PortableStates {
         return List.copyOf(byKind.values());
     }
 
-    /** What never travels, in sentences for the user. */
+    /** Describes for the user what is never transferred. */
     public List<String> leftBehind() {
         return List.copyOf(leftBehind);
     }
 
-    /** Blocks until this broker's image has all metadata that was committed before the call. Throws {@link RequestException} otherwise. */
+    /** Blocks until this broker's image includes all metadata committed before the call, or throws {@link RequestException}. */
     public void awaitCurrentMetadata() throws InterruptedException {
         current.await();
     }
@@ -96,7 +96,7 @@ public final class PortableStates {
         return gate;
     }
 
-    /** The state of a kind. Throws {@code UNSUPPORTED} when no feature has that kind. */
+    /** Looks up a state by kind. Throws {@code UNSUPPORTED} if no feature has it. */
     public PortableState<?> named(String kind) {
         PortableState<?> state = byKind.get(kind);
         if (state == null) {

@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Exports and imports quotas. The other cluster's limit replaces a limit here. Each imported change stands in the audit log. */
+/** Exports and imports quotas. The other cluster's limit replaces the one here. Every imported change is written to the audit log. */
 record QuotaState(ClusterCaller cluster) implements PortableState<SourceAccess.Quotas> {
     private record Key(QuotaEntity entity, QuotaType type) {}
 

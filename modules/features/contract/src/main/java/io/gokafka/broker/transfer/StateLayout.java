@@ -2,14 +2,14 @@ package io.gokafka.broker.transfer;
 
 import java.util.Set;
 
-/** Where the parts of a {@link PortableState} are, so that a backup finds all of them. */
+/** Where the parts of a {@link PortableState} are, so that a backup can find them all. */
 public sealed interface StateLayout {
-    /** One value, which {@link PortableState#read} makes of the part {@link PortableState#WHOLE}. */
+    /** A single value, which {@link PortableState#read} builds from the part {@link PortableState#WHOLE}. */
     record Whole() implements StateLayout {}
 
-    /** A part for each of some groups, which any broker exports. */
+    /** One part for each of these groups, which any broker can export. */
     record OfGroups(Set<String> groups) implements StateLayout {}
 
-    /** The positions of groups in topics. The leaders of an internal topic's partitions export those positions. */
+    /** Group positions, which the leaders of an internal topic's partitions export. */
     record Positions(String internalTopic) implements StateLayout {}
 }

@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Exported parts by name, as one array of bytes. Backups store these bytes, so the format never changes. */
+/** Encodes named parts as one byte array. Backups store these bytes, so the format must never change. */
 public final class StateParts {
     private StateParts() {}
 
-    /** The number of parts, and then each part's name and bytes. */
+    /** The number of parts, followed by each part's name and bytes. */
     public static byte[] toBytes(Map<String, byte[]> parts) {
         ByteWriter out = new ByteWriter().number(parts.size());
         parts.forEach((name, bytes) -> out.text(name).bytes(bytes));
         return out.toBytes();
     }
 
-    /** Throws a {@link RuntimeException} when the bytes are malformed. */
+    /** Throws a {@link RuntimeException} if the bytes are malformed. */
     public static SortedMap<String, byte[]> of(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         SortedMap<String, byte[]> parts = new TreeMap<>();

@@ -1,6 +1,7 @@
 /**
- * How the state of a cluster gets into another cluster. Each feature says what of its state travels ({@link io.gokafka.broker.extension.FeatureState}),
- * and exports and imports that state itself ({@link io.gokafka.broker.transfer.PortableState}). The kernel's ACLs and quotas travel the same way.
+ * Transfers state between clusters. Each feature declares which of its state is transferred ({@link
+ * io.gokafka.broker.extension.FeatureState}), and exports and imports it itself ({@link io.gokafka.broker.transfer.PortableState}). The
+ * kernel's ACLs and quotas are transferred the same way.
  */
 @NullMarked
 package io.gokafka.broker.transfer;

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Lists and verifies the backups of a store. For one request; blocks. */
+/** Lists and verifies the backups in a store. Serves one request, and blocks. */
 record BackupReading(Archives archives, Archive archive) {
 
     ListBackups.Result list() throws InterruptedException {
@@ -34,7 +34,7 @@ record BackupReading(Archives archives, Archive archive) {
         return new ListBackups.Result(List.copyOf(backups.values()), problems);
     }
 
-    /** The first request reads the point from the store, whatever this broker remembers. */
+    /** The first request rereads the manifest from the store, bypassing this broker's cache. */
     VerifyBackup.Result verify(VerifyBackup request) throws InterruptedException {
         Point point = request.from() == 0 ? archive.load(request.backup()) : archive.remembered(request.backup());
         List<LogObject> all = point.objects().toList();
@@ -86,7 +86,10 @@ record BackupReading(Archives archives, Archive archive) {
         }
     }
 
-    /** Reads some objects, and returns a sentence for each that is refused. A store that does not answer says nothing about an object. */
+    /**
+     * Reads the objects and describes each one that the store rejects. An unresponsive store fails the whole call, since that says nothing
+     * about an object.
+     */
     private static <T> List<String> lacks(List<T> items, int atOnce, ClusterCaller.Action<T> read)
             throws InterruptedException {
         Set<String> problems = new ConcurrentSkipListSet<>();

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The status and the metrics of backups, from this broker's copy of the metadata. Safe for use by several threads. */
+/** Reports backup status and metrics from this broker's copy of the metadata. Thread-safe. */
 record BackupReports(Supplier<ClusterImage> image, BackupSchedule schedule, InstantSource clock)
         implements BackupsReport {
-    /** A backup may take this long beside its interval. */
+    /** How long a backup may take on top of its interval before it counts as overdue. */
     private static final Duration SLACK = Duration.ofMinutes(10);
 
     @Override

@@ -32,12 +32,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The rights that the feature's requests need. */
+/** The permissions that backup requests require. */
 final class BackupRules {
     private static final Right ALTER = Right.cluster(Operation.ALTER);
     private static final Right DESCRIBE = Right.cluster(Operation.DESCRIBE);
 
-    /** How the problems of backups and restores name a partition, a topic and a group. */
+    /** Matches the partition, topic and group names in backup and restore problems. */
     private static final Pattern NAME =
             Pattern.compile("partition ([\\w.-]+)-\\d+|topic '([\\w.-]+)'|group '(.*)'(?= is in use)");
 
@@ -50,7 +50,7 @@ final class BackupRules {
                 (r, who) -> who.needs(r.store().isEmpty() ? DESCRIBE : ALTER).ask(r));
         rules.add(VerifyBackup.class, (r, who) -> who.needs(ALTER).ask(r));
         rules.add(CreateBackup.class, (r, who) -> who.change(ALTER, r, r.full() ? "a full backup" : "a backup"));
-        // A restore may bring users and ACLs, and shows old records under any name.
+        // A restore can add users and ACLs, and exposes old records under any name.
         rules.add(RestoreBackup.class, (r, who) -> who.changeSecurity(r, Stream.of(auditLine(r))));
         rules.add(CheckRestore.class, (r, who) -> who.needs(ALTER).ask(r));
         rules.add(
@@ -69,7 +69,7 @@ final class BackupRules {
         rules.add(DescribeRestoredLogs.class, (r, who) -> who.mustBeBroker().ask(r));
     }
 
-    /** Without the names of topics and groups that the client may not describe. */
+    /** Hides the names of topics and groups that the client may not describe. */
     private static DescribeBackups.Result visible(DescribeBackups.Result all, Caller who) {
         UnaryOperator<String> hide = text -> NAME.matcher(text)
                 .replaceAll(name -> Matcher.quoteReplacement(maySee(who, name) ? name.group() : "(hidden)"));
@@ -123,7 +123,7 @@ final class BackupRules {
                 : who.has(Right.group(Operation.DESCRIBE, name.group(3)));
     }
 
-    /** A client may have put a secret before the host of a URL, or after its path. */
+    /** A URL may contain a secret before its host or after its path. */
     private static String auditLine(RestoreBackup request) {
         String store = request.store().replaceAll("(?s)^.*@|[?#].*", "");
         return "restore " + request.id() + " of backup " + Printable.text(request.backup())

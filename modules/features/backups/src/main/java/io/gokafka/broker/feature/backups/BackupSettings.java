@@ -14,10 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The feature's settings.
+ * The backup settings.
  *
- * @param restoreStores the other stores that a secured cluster may read
- * @param excludedTopics the topics that no backup has
+ * @param restoreStores the other stores that a secured cluster may restore from
+ * @param excludedTopics the topics to leave out of backups
  */
 record BackupSettings(BackupSchedule schedule, List<String> restoreStores, Wildcards excludedTopics) {
     static final ConfigKey<String> STORE = new ConfigKey<>(
@@ -79,7 +79,7 @@ record BackupSettings(BackupSchedule schedule, List<String> restoreStores, Wildc
         return new BackupSettings(schedule, settings.get(RESTORE_STORES), new Wildcards(settings.get(EXCLUDED)));
     }
 
-    /** The normalized URL of a store that a client names; empty for the own store. Throws {@code INVALID_REQUEST}. */
+    /** Validates and normalizes a store URL from a client; empty means the cluster's own store. Throws {@code INVALID_REQUEST}. */
     String allowed(String url, boolean isSecured) {
         String store;
         try {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The feature's jobs and their threads. On a cluster without backups and restores, the threads sleep. */
+/** The backup and restore jobs and their threads, which sleep while there is no work. */
 final class BackupWorkers {
     private static final Duration IDLE = Duration.ofHours(1);
     private static final Duration SCHEDULE_CHECK = Duration.ofSeconds(1);
@@ -69,7 +69,7 @@ final class BackupWorkers {
             Thread.sleep(isMoving ? RESTORE_CHECK : BLOCKED_RESTORE_CHECK);
             isMoving = restores.pass();
         }
-        var _ = restores.pass(); // forgets the point
+        var _ = restores.pass(); // drops the cached manifest
     }
 
     /** Runs until the broker stops. */

@@ -26,10 +26,10 @@ public final class BackupsFeature implements BrokerFeature {
     /** The feature's settings. */
     public static final List<ConfigKey<?>> KEYS = BackupSettings.KEYS;
 
-    /** The store is checked at least as often as backups are cleaned up. */
+    /** The store is checked at least as often as expired backups are cleaned up. */
     private static final int CHECKS_IN_A_RETENTION = 14;
 
-    /** For the list of features. */
+    /** Called by the service loader. */
     public BackupsFeature() {}
 
     @Override

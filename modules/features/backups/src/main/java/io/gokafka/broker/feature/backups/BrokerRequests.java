@@ -17,7 +17,7 @@ import io.gokafka.broker.text.Printable;
 import io.gokafka.broker.transfer.StateParts;
 import java.time.Duration;
 
-/** Answers the requests that the metadata's leader sends for a backup or a restore. Safe for use by several threads. */
+/** Handles the requests that the metadata leader sends during a backup or restore. Thread-safe. */
 record BrokerRequests(BackupParts parts, BackupWorkers workers) {
     private static final Duration METADATA_WAIT = Duration.ofSeconds(1);
 
@@ -36,7 +36,7 @@ record BrokerRequests(BackupParts parts, BackupWorkers workers) {
                 DescribeRestoredLogs.class, (request, _) -> workers.logs().describe(request));
     }
 
-    /** An export leaves out the positions in topics that this broker does not know yet. */
+    /** Omits positions in topics that this broker does not know yet. */
     private ExportPartition.Result export(ExportPartition request) throws InterruptedException {
         parts.cluster().awaitMetadata(request.metadataIndex(), METADATA_WAIT);
         return new ExportPartition.Result(

@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Answers the clients' requests about backups. Safe for use by several threads. */
+/** Handles backup requests from clients. Thread-safe. */
 record ClientRequests(
         BackupParts parts,
         BackupSettings settings,
@@ -166,7 +166,7 @@ record ClientRequests(
         return new ResumeRetention.Result(names);
     }
 
-    /** Does the work if this broker leads the metadata; otherwise passes the request on, once. */
+    /** Does the work if this broker is the metadata leader, and otherwise forwards the request once. */
     private <R extends Response> R onLeader(Request<R> request, RequestContext client, Duration timeout, Work<R> work)
             throws InterruptedException {
         return cluster().onLeader(request, client, timeout, _ -> withStore(work));
@@ -177,7 +177,7 @@ record ClientRequests(
         return cluster().changeOnLeader(request, client, timeout, _ -> withStore(work));
     }
 
-    /** The plugin has tried again already, so a client should not. */
+    /** The store plugin has already retried, so the error is not retriable. */
     private static <R> R withStore(Work<R> work) throws InterruptedException {
         try {
             return work.run();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Shares the brokers' store with tiered storage. */
+/** Shares the cluster's object store with tiered storage. */
 record OwnStore(BackupParts parts, BackupJob backups) implements SharedStore {
     @Override
     public boolean exists() {

@@ -13,7 +13,7 @@ import io.gokafka.broker.request.RequestRouter;
 import io.gokafka.broker.text.Printable;
 import java.util.List;
 
-/** Answers {@link ClaimStore}. Safe for use by several threads. */
+/** Handles {@link ClaimStore}. Thread-safe. */
 record StoreRequests(ClusterCaller cluster, StoreGuard guard) {
     void addTo(RequestRouter router) {
         router.addBlocking(
@@ -26,7 +26,7 @@ record StoreRequests(ClusterCaller cluster, StoreGuard guard) {
             ClaimStore.Result result = guard.accept();
             if (result.isChanged()
                     && BackupsImage.of(cluster.image()).made().last().isPresent()) {
-                // The last good backup may be lost with the store before.
+                // The last good backup may have been lost with the previous store.
                 cluster.change(image ->
                         List.of(BackupSchedule.asked(BackupsImage.of(image).made(), false)));
             }

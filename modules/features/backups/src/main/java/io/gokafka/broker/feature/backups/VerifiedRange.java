@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the objects that one request of a verification reads. Objects with batches are counted through the whole backup. For one thread; blocks. */
+/** Selects the objects that one verification request reads. Data objects are numbered across the whole backup. Not thread-safe; blocks. */
 final class VerifiedRange {
-    /** One request reads about so many bytes, or so many objects. */
+    /** The approximate limits for one request. */
     private static final long BYTES_AT_ONCE = 128 << 20;
 
     private static final int OBJECTS_AT_ONCE = 200;
@@ -24,7 +24,7 @@ final class VerifiedRange {
         this.from = from;
     }
 
-    /** Goes on through some entries until the range is full. */
+    /** Adds entries until the range is full. */
     void add(List<LogObject> entries) throws InterruptedException {
         for (LogObject entry : entries) {
             if (objects.size() == OBJECTS_AT_ONCE || LogObject.bytesOf(objects) >= BYTES_AT_ONCE) {
@@ -46,7 +46,7 @@ final class VerifiedRange {
         }
     }
 
-    /** The objects with batches, and the lists that cannot be read. */
+    /** The data objects, plus any unreadable lists. */
     List<LogObject> objects() {
         return objects;
     }

@@ -1,6 +1,6 @@
 /**
- * Backups of a running cluster, and restores. This package has the settings, the rights and the requests. {@code store} has the objects'
- * format, {@code create} makes backups, and {@code restore} restores them.
+ * Online backups and restores. This package holds the settings, permissions and request handlers. {@code store} defines the object formats,
+ * {@code create} takes backups, and {@code restore} restores them.
  */
 @NullMarked
 package io.gokafka.broker.feature.backups;

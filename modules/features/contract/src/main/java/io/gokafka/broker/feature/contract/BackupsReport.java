@@ -3,8 +3,8 @@ package io.gokafka.broker.feature.contract;
 import io.gokafka.api.request.BackupStatus;
 import java.util.Optional;
 
-/** How the cluster's backups are doing. The feature backups provides this. Safe for use by several threads; does not wait. */
+/** The status of the cluster's backups, provided by the backups feature. Thread-safe; does not block. */
 public interface BackupsReport {
-    /** Empty while the broker has no object store, and the cluster has no restore to report. */
+    /** Empty if the broker has no object store and there is no restore to report. */
     Optional<BackupStatus> fetch();
 }

@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The user who has last chosen a group's dead-letter topic, or switched its copies on. Dead letters are written with that user's rights. A setting
- * has no owner when that user had all rights, or when an earlier version stored the settings.
+ * The user who last chose a group's dead-letter topic or enabled record copying. Dead letters are written with that user's permissions. A
+ * setting has no owner if the user had all permissions, or if it was stored before owners were recorded.
  *
- * @param remote the address from which the user has made the change, for the ACLs that name a host
+ * @param remote the address from which the user made the change, for ACLs that name a host
  */
 public record DeadLetterOwner(String user, String remote, boolean isByCertificate) implements Session {
-    /** The settings that have an owner, each its own. So a user who changes one does not vouch for the other. */
+    /** The settings that have an owner. Each has its own, so a user who changes one does not vouch for the other. */
     public static final List<ShareGroupSetting> OWNED =
             List.of(ShareGroupSetting.DEAD_LETTER_TOPIC, ShareGroupSetting.DEAD_LETTER_COPY);
 
-    /** The owner's key among the group's stored settings. Clients neither see nor set such a key. */
+    /** The key under which the owner is stored in the group's settings. Clients can neither see nor set it. */
     public static String keyOf(ShareGroupSetting setting) {
         return setting.key() + ".owner";
     }
 
-    /** Whether a name is such a key. */
+    /** Whether a name is an owner's key. */
     public static boolean isKey(String name) {
         return OWNED.stream().anyMatch(setting -> keyOf(setting).equals(name));
     }
@@ -40,7 +40,7 @@ public record DeadLetterOwner(String user, String remote, boolean isByCertificat
         return isByCertificate + "\n" + remote + "\n" + user;
     }
 
-    /** The client whose rights count. */
+    /** The client whose permissions apply. */
     public RequestContext context() {
         return new RequestContext("", remote).with(this);
     }

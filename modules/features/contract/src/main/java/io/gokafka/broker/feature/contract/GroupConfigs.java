@@ -3,11 +3,11 @@ package io.gokafka.broker.feature.contract;
 import java.util.Map;
 
 /**
- * The settings that are set on one group, as portable state.
+ * One group's own settings, as portable state.
  *
- * @param settings by name; with the {@link DeadLetterOwner}s if the other cluster tells them
+ * @param settings by name, including the {@link DeadLetterOwner}s if the other cluster exports them
  */
 public record GroupConfigs(Map<String, String> settings) {
-    /** The kind of this state. A part is a group. */
+    /** The kind of this state, which has one part per group. */
     public static final String KIND = "group-settings";
 }

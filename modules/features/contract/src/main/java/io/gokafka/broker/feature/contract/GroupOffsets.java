@@ -8,9 +8,9 @@ import java.util.Set;
 /**
  * The committed offsets of one consumer group, as portable state.
  *
- * @param copied the partitions whose offsets an import has stored, and no client since
+ * @param copied the partitions whose offsets were imported and have not been committed by a client since
  */
 public record GroupOffsets(Map<TopicPartition, CommittedOffset> offsets, Set<TopicPartition> copied) {
-    /** The kind of this state. A part is a group. */
+    /** The kind of this state, which has one part per group. */
     public static final String KIND = "offsets";
 }

@@ -2,22 +2,18 @@ package io.gokafka.broker.feature.contract;
 
 import io.gokafka.api.request.DescribeUsage;
 
-/**
- * Consumer group statistics, for metrics and the console. The group feature provides this.
- *
- * <p>Threading: safe for use by several threads.
- */
+/** Consumer group statistics, for metrics and the console. Provided by the group feature. Thread-safe. */
 @FunctionalInterface
 public interface GroupUsage {
     /**
-     * The groups that this broker coordinates: first those with members, then those with the latest commits. Waits for up to two seconds; the
-     * groups of a coordinator that has not answered by then are missing, and the selection is partial.
+     * The groups that this broker coordinates: those with members first, then by most recent commit. Waits up to two seconds. If a
+     * coordinator has not responded by then, its groups are missing and the selection is partial.
      *
-     * @param maxBytes about how much memory the statistics of the listed groups may take
+     * @param maxBytes the approximate memory limit for the listed groups' statistics
      */
     Shortlist.Selection<DescribeUsage.Group> groups(long maxBytes);
 
-    /** How many members this broker has removed for a timeout since its start. */
+    /** The number of members that this broker has removed for a timeout since it started. */
     default long memberTimeouts() {
         return 0;
     }

@@ -3,13 +3,9 @@ package io.gokafka.broker.feature.contract;
 import io.gokafka.api.request.LinkSummary;
 import java.util.List;
 
-/**
- * The state of the links, for the status and for metrics. The links feature provides this.
- *
- * <p>Threading: safe for use by several threads.
- */
+/** The state of cluster links, for status and metrics. Provided by the links feature. Thread-safe. */
 @FunctionalInterface
 public interface LinksReport {
-    /** Asks the leader of the metadata, and waits for about a second at most. Throws {@code RequestException} when there are links, and no answer. */
+    /** Asks the metadata leader, waiting about a second at most. Throws {@code RequestException} if there are links but no response. */
     List<LinkSummary> fetch() throws InterruptedException;
 }

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** How far one share group is in each partition that it has used, as portable state. */
+/** A share group's progress in each partition that it has used, as portable state. */
 public record QueuePositions(Map<TopicPartition, Position> positions) {
-    /** The kind of this state. A part is a group. */
+    /** The kind of this state, which has one part per group. */
     public static final String KIND = "queues";
 
     /**
-     * The jobs that are not finished: all from an offset on, and some before that offset.
+     * The unfinished jobs: everything from {@code end} onward, plus some ranges before it.
      *
-     * @param unfinished before {@code end}, in ascending order
+     * @param unfinished the ranges before {@code end}, in ascending order
      */
     public record Position(long end, List<ShareState.Range> unfinished) {
         public Position {
@@ -31,7 +31,10 @@ public record QueuePositions(Map<TopicPartition, Position> positions) {
         }
     }
 
-    /** Of a cluster that tells start offsets, and perhaps the finished jobs behind those. The other jobs begin with their first attempt. */
+    /**
+     * Builds positions from a cluster that reports start offsets, and possibly the finished jobs after them. All other jobs restart at
+     * their first attempt.
+     */
     public static QueuePositions of(Map<TopicPartition, Long> starts, List<FinishedJobs> finished) {
         Map<TopicPartition, List<FinishedJobs>> byPartition = finished.stream()
                 .sorted(Comparator.comparingLong(FinishedJobs::firstOffset))

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a schema registry holds, as portable state. The state has one part.
+ * The content of a schema registry, as portable state with a single part.
  *
- * @param revision stands for this content, in words that only the registry's reader compares
- * @param lastId the registry gives new schemas higher ids
- * @param versions also the softly deleted ones; within a subject in ascending order
- * @param settings by subject, and those of {@link SchemaSettings#REGISTRY}
- * @param unread how many versions or subjects the reader was not given
- * @param isComplete whether a version that is missing is known to be deleted
- * @param notes what the registry has, and this content leaves out; each in a sentence
+ * @param revision an opaque token for this content, which only the registry's reader compares
+ * @param lastId new schemas get higher IDs than this
+ * @param versions including soft-deleted ones, in ascending order within each subject
+ * @param settings by subject, plus those of {@link SchemaSettings#REGISTRY}
+ * @param unread the number of versions or subjects that could not be read
+ * @param isComplete whether a missing version is known to be deleted
+ * @param notes what the registry has but this content omits, one sentence each
  */
 public record RegistryContent(
         String revision,
@@ -27,14 +27,14 @@ public record RegistryContent(
     /** The kind of this state. */
     public static final String KIND = "schemas";
 
-    /** The name of an exported part that is only the {@link #revision}, in UTF-8. */
+    /** The name of an exported part that contains only the {@link #revision}, in UTF-8. */
     public static final String REVISION = "revision";
 
-    /** Of a registry that cannot be read. Records may carry its ids, which Confluent's cloud counts from 100,001. */
+    /** Stands in for a registry that cannot be read. Records may carry its IDs, which start at 100,001 in Confluent Cloud. */
     public static final RegistryContent UNKNOWN =
             new RegistryContent("", 900_000, List.of(), Map.of(), 0, false, List.of());
 
-    /** The most text that a reader keeps of one registry: what a registry may hold by default, or an eighth of a larger heap. */
+    /** The most text that a reader keeps from one registry: a registry's default capacity, or an eighth of the heap if that is more. */
     public static long maxCharacters() {
         return Math.max(64 << 20, Runtime.getRuntime().maxMemory() / 8);
     }

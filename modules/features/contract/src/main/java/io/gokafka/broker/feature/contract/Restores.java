@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What other features need to know of the running restore. The feature backups has this in its part of the metadata. Immutable. */
+/** What other features need to know about the running restore. The backups feature keeps it in its part of the metadata. Immutable. */
 public interface Restores {
-    /** Whether some topics belong to a restore that also replaces the positions of groups with members. False for no topic. */
+    /** Whether the topics belong to a restore that also replaces the positions of active groups. False for an empty list. */
     static boolean isOverClients(ClusterImage image, List<UUID> topics) {
         return allBelongTo(image.part(Restores.class).flatMap(Restores::replacing), image, topics);
     }
 
-    /** Whether some topics belong to the running restore. False for no topic. */
+    /** Whether the topics belong to the running restore. False for an empty collection. */
     static boolean areBeingRestored(ClusterImage image, Collection<UUID> topics) {
         return allBelongTo(image.part(Restores.class).flatMap(Restores::running), image, topics);
     }
@@ -29,7 +29,7 @@ public interface Restores {
                                 .equals(restore));
     }
 
-    /** The id of the running restore, if that restore replaces existing topics. */
+    /** The ID of the running restore, if it replaces existing topics. */
     Optional<UUID> replacing();
 
     /** The id of the running restore. */

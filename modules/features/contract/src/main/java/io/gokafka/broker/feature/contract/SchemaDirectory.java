@@ -5,36 +5,37 @@ import io.gokafka.api.schema.SchemaKey;
 import java.util.Optional;
 
 /**
- * Finds registered schemas by id or GUID, without a check of rights. The schema registry provides this. Other questions are requests, such as
- * {@link io.gokafka.api.request.ListSubjects}.
+ * Looks up registered schemas by ID or GUID, without checking permissions. Provided by the schema registry. Other queries are requests,
+ * such as {@link io.gokafka.api.request.ListSubjects}.
  *
- * <p>An id never changes its meaning, so a caller may keep a schema and its dependencies. The versions of an id can change.
- * All that is said of an id holds for a GUID too.
+ * <p>An ID never changes its meaning, so callers may cache a schema and its dependencies, but the versions that use an ID can change. The
+ * same holds for GUIDs.
  *
- * <p>Threading: safe for use by several threads.
+ * <p>Threading: thread-safe.
  */
 public interface SchemaDirectory {
     /**
-     * What this broker knows of an id. Never waits, and takes about one look-up in a hash map. The versions may lack the newest changes.
+     * What this broker knows about an ID. Never blocks, and costs about one hash lookup. The versions may be slightly stale.
      *
-     * @return empty when this broker does not know the id. The id may exist all the same: ask {@link #find}
+     * @return empty if this broker does not know the ID. It may still exist, so use {@link #find}
      */
     Optional<DescribeSchema.Result> known(SchemaKey key);
 
     /**
-     * As {@link #known} for an id that this broker knows; else as {@link #confirm}. When the leader does not answer, an earlier answer counts.
+     * Like {@link #known} if this broker knows the ID, and otherwise like {@link #confirm}. If the leader does not respond, an earlier
+     * response is used.
      *
-     * @return empty only when the registry's leader has confirmed that the id does not exist
-     * @throws io.gokafka.api.request.RequestException with a retriable code when there is no answer
+     * @return empty only if the registry's leader has confirmed that the ID does not exist
+     * @throws io.gokafka.api.request.RequestException with a retriable code if there is no response
      */
     Optional<DescribeSchema.Result> find(SchemaKey key) throws InterruptedException;
 
     /**
-     * Asks the registry's leader, so the versions have every change that was answered before the call. Waits for a round of messages, and
-     * for some seconds when there is no leader. Call this before refusing something because a subject is missing among the versions.
+     * Asks the registry's leader, so the versions reflect every change acknowledged before the call. Waits for a round trip, or for a few
+     * seconds if there is no leader. Call this before rejecting something because a subject is missing from the versions.
      *
-     * @return empty when the id does not exist
-     * @throws io.gokafka.api.request.RequestException with a retriable code when there is no answer
+     * @return empty if the ID does not exist
+     * @throws io.gokafka.api.request.RequestException with a retriable code if there is no response
      */
     Optional<DescribeSchema.Result> confirm(SchemaKey key) throws InterruptedException;
 }

@@ -5,22 +5,22 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings that hold for one share group: the group's own values over the broker's defaults. {@link ShareSettings#configOf} makes it.
+ * The effective settings of one share group: its own values over the broker's defaults. Created by {@link ShareSettings#configOf}.
  *
- * @param sessionTimeout a member without a heartbeat for this long is removed
+ * @param sessionTimeout a member that sends no heartbeat for this long is removed
  * @param heartbeatInterval how often members send a heartbeat
  * @param recordLockDuration how long a member holds an acquired record
- * @param deliveryCountLimit how often a record is delivered at most; 2 or more
- * @param maxRecordLocks the most records of one partition that are in flight
+ * @param deliveryCountLimit the maximum number of deliveries of a record; at least 2
+ * @param maxRecordLocks the maximum number of in-flight records per partition
  * @param autoOffsetReset where the group starts in a partition without stored state
- * @param isolation which records of transactions the group gets
+ * @param isolation which transactional records the group receives
  * @param renewEnabled whether members may renew their locks
- * @param retryBackoff the pause after a record's first failed delivery; zero for none
- * @param maxRetryBackoff the longest pause
- * @param deadLetterTopic the group's dead-letter topic. The topic may not exist, or may refuse dead letters: see
- *     {@link ShareSettings#deadLetterProblem}
- * @param deadLetterCopiesRecord whether a dead letter has the record's key and value, and not only the headers that locate the record
- * @param isOrderedByKey whether a record waits until the earlier records of its key are finished or dead
+ * @param retryBackoff the backoff after a record's first failed delivery; zero for none
+ * @param maxRetryBackoff the maximum backoff
+ * @param deadLetterTopic the group's dead-letter topic, which may not exist or may reject dead letters; see {@link
+ *     ShareSettings#deadLetterProblem}
+ * @param deadLetterCopiesRecord whether a dead letter includes the record's key and value, as well as the headers that locate it
+ * @param isOrderedByKey whether a record waits until the earlier records with its key are finished or dead
  */
 public record ShareGroupConfig(
         Duration sessionTimeout,
@@ -67,15 +67,15 @@ public record ShareGroupConfig(
         /**
          * At the first record that is no older than {@code age}.
          *
-         * @param age zero or more; fits a long in milliseconds
+         * @param age not negative; must fit in a long as milliseconds
          */
         record ByDuration(Duration age) implements OffsetReset {}
     }
 
     /**
-     * The pause before a record's next delivery. The pause doubles with each delivery, up to {@link #maxRetryBackoff}.
+     * The backoff before a record's next delivery, which doubles each time up to {@link #maxRetryBackoff}.
      *
-     * @param deliveryCount how often the record was delivered so far; 1 or more
+     * @param deliveryCount the number of deliveries so far; at least 1
      */
     public Duration backoffAfter(int deliveryCount) {
         Duration pause = retryBackoff.multipliedBy(1L << Math.clamp(deliveryCount - 1L, 0, 30));

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The settings that a single share group can have. The names are Kafka's, except those of the retry backoff, the ordering and the queue's topics, which Kafka lacks. */
+/**
+ * The settings of an individual share group. The names are Kafka's, except for retry backoff, ordering and the queue's topics, which Kafka
+ * does not have.
+ */
 public enum ShareGroupSetting {
     DEAD_LETTER_COPY(
             "errors.deadletterqueue.copy.record.enable",
@@ -93,7 +96,7 @@ public enum ShareGroupSetting {
     private final String brokerKey;
     private final String documentation;
 
-    /** A number, whose default is in {@link ShareKeys}. */
+    /** A numeric setting, whose default is in {@link ShareKeys}. */
     ShareGroupSetting(String key, String brokerKey, String documentation) {
         this(key, DescribeConfig.Type.INT, "", brokerKey, documentation);
     }
@@ -110,12 +113,12 @@ public enum ShareGroupSetting {
         this.documentation = documentation;
     }
 
-    /** The setting of a name. */
+    /** Looks up a setting by name. */
     public static Optional<ShareGroupSetting> find(String key) {
         return Arrays.stream(values()).filter(each -> each.key.equals(key)).findFirst();
     }
 
-    /** Whether a group's own settings order its jobs by key. The mode has no default in the broker's settings. */
+    /** Whether a group's own settings order its jobs by key. There is no broker default for this. */
     public static boolean isOrderedByKey(Map<String, String> own) {
         return own.getOrDefault(ORDERING_MODE.key, "").strip().equals("key");
     }
@@ -130,12 +133,12 @@ public enum ShareGroupSetting {
         return type;
     }
 
-    /** The broker's setting that gives the default, if there is one. */
+    /** The broker setting that supplies the default, if any. */
     public Optional<String> brokerKey() {
         return Optional.of(brokerKey).filter(name -> !name.isEmpty());
     }
 
-    /** One or two sentences, for people. */
+    /** A description of one or two sentences. */
     public String documentation() {
         return documentation;
     }
@@ -179,7 +182,7 @@ public enum ShareGroupSetting {
         }
     }
 
-    /** Empty when the text is no value of {@link #AUTO_OFFSET_RESET}. */
+    /** Empty if the text is not a valid {@link #AUTO_OFFSET_RESET} value. */
     static Optional<OffsetReset> offsetReset(String text) {
         if (!text.startsWith(BY_DURATION)) {
             return switch (text) {

@@ -10,51 +10,54 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The membership of the share groups that this broker coordinates. The group feature provides this.
+ * The membership of the share groups that this broker coordinates. Provided by the group feature.
  *
- * <p>Threading: safe for use by several threads; nothing blocks. Errors: the futures fail with a {@code RequestException}. Its code is
- * {@code NOT_COORDINATOR} when another broker coordinates the group, and {@code UNKNOWN_GROUP} when the name belongs to a consumer group.
+ * <p>Threading: thread-safe; nothing blocks. The futures fail with a {@code RequestException}: {@code NOT_COORDINATOR} if another broker
+ * coordinates the group, and {@code UNKNOWN_GROUP} if the name belongs to a consumer group.
  */
 public interface ShareGroups {
-    /** Completes when the share group exists. Fails with {@code UNKNOWN_GROUP} otherwise. */
+    /** Completes if the share group exists, and otherwise fails with {@code UNKNOWN_GROUP}. */
     CompletableFuture<Void> require(String group);
 
-    /** Creates a share group for a client, unless the group exists. Fails with {@code STATE_LIMIT_REACHED} when the group's team has no room. */
+    /**
+     * Creates a share group for a client if it does not exist. Fails with {@code STATE_LIMIT_REACHED} if the group's team is at its limit.
+     */
     CompletableFuture<Void> create(String group, RequestContext client);
 
     /**
-     * Runs an operation on a share group without members. This coordinator lets no member join until the operation has ended. Fails with
-     * {@code GROUP_NOT_EMPTY} when the group has members.
+     * Runs an operation on an empty share group, and admits no members until it ends. Fails with {@code GROUP_NOT_EMPTY} if the group has
+     * members.
      *
-     * @param create whether a missing group is created, as an import; else a missing group fails with {@code UNKNOWN_GROUP}
-     * @param operation must not block, and its future must complete in a bounded time
+     * @param create whether to create a missing group, as an import does; otherwise it fails with {@code UNKNOWN_GROUP}
+     * @param operation must not block, and its future must complete in bounded time
      */
     <T> CompletableFuture<T> whileEmpty(String group, boolean create, Supplier<CompletableFuture<T>> operation);
 
     /**
-     * Assigns partitions that no member fetches from to further members, for a limited time. Does nothing when the name belongs to no share group
+     * Temporarily assigns partitions that nobody is fetching to additional members. Does nothing unless the name belongs to a share group
      * with members.
      */
     CompletableFuture<Void> reportStalled(String group, List<TopicPartition> partitions);
 
     /**
-     * For each share group of this broker, the topics with more than one subscriber. The result may be out of date, and lacks the groups whose
+     * For each of this broker's share groups, the topics with more than one subscriber. The result may be stale, and omits groups whose
      * coordinator cannot be read.
      */
     CompletableFuture<Map<String, List<String>>> sharedTopics();
 
     /**
-     * Names what deletes a share group's stored offsets and delivery state. Called at most once, while features are installed.
+     * Registers the hook that deletes a share group's stored offsets and delivery state. Call at most once, while features are being
+     * installed.
      *
-     * @param deleteState gets the name of a group without members, must not block, and may be repeated. The group is deleted once the
-     *     future completes, and stays when the future fails
+     * @param deleteState receives the name of an empty group, must not block, and may be called again. The group is deleted once the future
+     *     completes, and kept if it fails
      */
     void beforeDeletion(Function<String, CompletableFuture<Void>> deleteState);
 
     /**
-     * Names what admits a share group that a client would create. Called at most once, while features are installed.
+     * Registers the hook that admits a share group that a client is about to create. Call at most once, while features are being installed.
      *
-     * @param admit gets the group's name and the client, must not block, and refuses by a {@code RequestException}
+     * @param admit receives the group name and the client, must not block, and rejects by throwing {@code RequestException}
      */
     void beforeCreation(BiConsumer<String, RequestContext> admit);
 }

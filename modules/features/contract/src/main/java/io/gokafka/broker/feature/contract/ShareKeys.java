@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The broker's keys for share groups. The defaults are Kafka's. */
+/** The broker settings for share groups. The defaults are Kafka's. */
 final class ShareKeys {
     private static final Duration MIN_DURATION = Duration.ofMillis(50);
     private static final Duration MAX_DURATION = Duration.ofHours(1);
@@ -84,13 +84,13 @@ final class ShareKeys {
     private ShareKeys() {}
 
     /**
-     * The default and the allowed range of a group's number; times are in milliseconds.
+     * The default and allowed range of a numeric group setting. Times are in milliseconds.
      *
-     * @param setBy the broker's settings that give the range, for people; may be empty
+     * @param setBy the broker settings that define the range, for messages; may be empty
      */
     record Bounds(long usual, long min, long max, String setBy) {}
 
-    /** Empty for a setting that is no number. */
+    /** Empty for a non-numeric setting. */
     static Optional<Bounds> boundsOf(ShareGroupSetting setting, Settings settings) {
         long backoff = settings.get(MAX_BACKOFF).toMillis();
         return switch (setting) {
@@ -114,7 +114,7 @@ final class ShareKeys {
         };
     }
 
-    /** The three keys of a number that a group can override. */
+    /** The default, minimum and maximum keys of a number that a group can override. */
     private record Bounded<T>(ConfigKey<T> usual, ConfigKey<T> min, ConfigKey<T> max, ToLongFunction<T> number) {
         Stream<ConfigKey<?>> keys() {
             return Stream.of(usual, min, max);
@@ -131,7 +131,7 @@ final class ShareKeys {
         }
     }
 
-    /** The three values are the default, the lowest and the highest value of a group. */
+    /** {@code values} holds the default, minimum and maximum. */
     private static Bounded<Duration> times(String name, List<String> values, String groupKey, String description) {
         return new Bounded<>(
                 ConfigKey.duration(

@@ -16,16 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * A broker's settings for share groups: the defaults of all groups, the bounds of a single group's values, and limits.
- *
- * <p>Threading: immutable.
- */
+/** A broker's share group settings: the defaults for all groups, the bounds on each group's own values, and limits. Immutable. */
 public final class ShareSettings {
     /** The topic setting that allows dead letters in a topic. */
     public static final String TAKES_DEAD_LETTERS = DeadLetter.TOPIC_SWITCH;
 
-    /** All keys. The group feature registers them. */
+    /** All keys, which the group feature registers. */
     public static final List<ConfigKey<?>> KEYS = ShareKeys.ALL;
 
     private final Map<ShareGroupSetting, ShareKeys.Bounds> bounds = new EnumMap<>(ShareGroupSetting.class);
@@ -53,7 +49,7 @@ public final class ShareSettings {
     /**
      * Reads the settings.
      *
-     * @throws ConfigException when a value is not allowed
+     * @throws ConfigException if a value is invalid
      */
     public static ShareSettings from(Settings settings) {
         return new ShareSettings(settings);
@@ -64,31 +60,31 @@ public final class ShareSettings {
         return from(Settings.defaults());
     }
 
-    /** The most members of one share group. */
+    /** The maximum number of members in a share group. */
     public int maxMembers() {
         return maxMembers;
     }
 
-    /** The most share sessions of this broker. */
+    /** The maximum number of share sessions on this broker. */
     public int maxSessions() {
         return maxSessions;
     }
 
-    /** The settings of a group, which need not exist. Parses the group's own values at each call. */
+    /** The settings of a group, which need not exist. Parses the group's own values on every call. */
     public ShareGroupConfig configOf(ClusterImage image, String group) {
         return configOf(image.groupConfigs().getOrDefault(group, Map.of()));
     }
 
     /**
-     * The settings of a group. A number outside this broker's bounds counts as the nearest bound, as in Kafka.
+     * The settings of a group. As in Kafka, a number outside this broker's bounds is clamped.
      *
-     * @param own the group's values, which {@link #check} has accepted on some broker
+     * @param own the group's values, which passed {@link #check} on some broker
      */
     public ShareGroupConfig configOf(Map<String, String> own) {
         return own.isEmpty() ? usual : parse(own);
     }
 
-    /** Why a topic must not get dead letters; empty when it may. These checks keep a group from writing to foreign topics. */
+    /** Why a topic may not receive dead letters, or empty if it may. These checks stop a group from writing to unrelated topics. */
     public Optional<String> deadLetterProblem(ClusterImage image, String topic) {
         if (TopicNames.isInternal(topic) || !topic.startsWith(deadLetterPrefix)) {
             return Optional.of("the name of dead-letter topic " + topic + " must start with '" + deadLetterPrefix
@@ -108,16 +104,16 @@ public final class ShareSettings {
                         "topic " + topic + " does not accept dead letters: set " + TAKES_DEAD_LETTERS + "=true on it");
     }
 
-    /** A setting's value for groups without their own, in Kafka's form. */
+    /** A setting's default value, in Kafka's format. */
     public String usual(ShareGroupSetting setting) {
         ShareKeys.Bounds number = bounds.get(setting);
         return number == null ? setting.usualText() : Long.toString(number.usual());
     }
 
     /**
-     * Refuses bad values among a group's settings. Ignores the settings that are not about share groups.
+     * Validates a group's share settings, and ignores its other settings.
      *
-     * @throws io.gokafka.api.request.RequestException {@code INVALID_CONFIG} that says what is allowed
+     * @throws io.gokafka.api.request.RequestException {@code INVALID_CONFIG}, with a message that says what is allowed
      */
     public void check(Map<String, String> own) {
         own.forEach((key, value) -> ShareGroupSetting.find(key)

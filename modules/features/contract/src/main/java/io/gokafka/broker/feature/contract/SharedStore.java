@@ -7,58 +7,64 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The brokers' {@code object-store}, which backups and tiered storage share. The feature backups provides this.
+ * The cluster's {@code object-store}, which backups and tiered storage share. Provided by the backups feature.
  *
- * <p>Threading: safe for use by several threads; the methods that declare {@link InterruptedException} block. Errors: {@link ObjectStoreException}.
+ * <p>Threading: thread-safe; methods that declare {@link InterruptedException} block. They throw {@link ObjectStoreException}.
  */
 public interface SharedStore {
-    /** To whom the store belongs. */
+    /** Who owns the store. */
     enum Owner {
         /** The store belongs to this cluster. */
         THIS_CLUSTER,
-        /** The store belongs to this cluster before a recovery. Nothing may be deleted in the store. */
+        /** The store belongs to this cluster as it was before a recovery. Nothing in it may be deleted. */
         BEFORE_RECOVERY
     }
 
-    /** Whether this broker has a store. The other methods fail otherwise. */
+    /** Whether this broker has a store. If not, the other methods fail. */
     boolean exists();
 
     /** The store, which stays open while the broker runs. */
     ObjectStore objects() throws InterruptedException;
 
-    /** Has the store's identity checked at least once in an interval. For the broker's start. */
+    /** Requests that the store's identity be checked at least this often. Call during startup. */
     void checkEvery(Duration interval);
 
-    /** What was wrong with the store at this broker's last check, with the remedy. */
+    /** The problem found by this broker's last store check, and what to do about it. */
     Optional<String> problem();
 
     /**
-     * Makes a free store this cluster's. Fails where this broker may not write: in a wrong or emptied store, in a store that not all brokers see, and
-     * beside a second copy of the cluster.
+     * Claims the store if it is unclaimed. Fails if this broker may not write to it: it is the wrong store or was emptied, not all brokers
+     * see it, or a second copy of the cluster is running.
      */
     Owner claim() throws InterruptedException;
 
-    /** Reads the store's identity now, and fails as {@link #claim} does. So the calls of the store just before have reached the right store. */
+    /** Rereads the store's identity, and fails like {@link #claim}. Success shows that the preceding calls reached the right store. */
     void confirm() throws InterruptedException;
 
-    /** Whether all deletion waits for an operator, after a recovery or a second copy of the cluster. Fails for a wrong or emptied store. */
+    /**
+     * Whether all deletion is waiting for an operator, after a recovery or a second copy of the cluster. Fails for a wrong or emptied
+     * store.
+     */
     boolean isHeld() throws InterruptedException;
 
-    /** Whether the store lacks tiered records that have left the disks, and no operator has accepted that loss. By this broker's metadata. */
+    /**
+     * Whether, according to this broker's metadata, the store is missing tiered records that are gone from disk, and no operator has
+     * accepted the loss.
+     */
     boolean isPartlyLost();
 
-    /** Changes {@link #isPartlyLost} for all brokers. For the metadata's leader. */
+    /** Sets {@link #isPartlyLost} for all brokers. Call on the metadata leader. */
     void setPartlyLost(boolean isLost) throws InterruptedException;
 
-    /** Ends {@link #isHeld}, and returns whether the store was held. For the metadata's leader. */
+    /** Clears {@link #isHeld}, and returns whether the store was held. Call on the metadata leader. */
     boolean takeOver() throws InterruptedException;
 
     /**
-     * Deletes the tiered objects that no backup needs, of some objects that no partition will list again. Waits for a running backup, and deletes nothing
-     * while an earlier leader may be finishing a backup, or a second copy of the cluster may still show itself.
-     * For the metadata's leader; fails with {@code NOT_LEADER} once the leader's term has ended.
+     * Given objects that no partition will list again, deletes those that no backup references. Waits for a running backup, and deletes
+     * nothing while an earlier leader may be finishing a backup or a second copy of the cluster may still appear. Call on the metadata
+     * leader; fails with {@code NOT_LEADER} once its term has ended.
      *
-     * @return how many objects were deleted
+     * @return the number of objects deleted
      */
     int deleteUnneeded(List<String> keys, long term) throws InterruptedException;
 }

@@ -6,22 +6,20 @@ import java.util.PriorityQueue;
 import java.util.function.ToLongFunction;
 
 /**
- * Keeps the most important of any number of items within a budget of memory.
+ * Keeps the most important of any number of items within a memory budget. Thread-safe.
  *
- * <p>Threading: safe for use by several threads.
- *
- * @param <T> an item
+ * @param <T> the item type
  */
 public final class Shortlist<T> {
     /**
-     * A selection.
+     * The items that fit.
      *
-     * @param items the most important item first
-     * @param omitted how many further items there are
-     * @param isPartial whether some items were never offered, because their source has not answered
+     * @param items most important first
+     * @param omitted the number of items that did not fit
+     * @param isPartial whether some items were never offered because their source did not respond
      */
     public record Selection<T>(List<T> items, int omitted, boolean isPartial) {
-        /** A selection from all items. */
+        /** A selection for which all items were offered. */
         public Selection(List<T> items, int omitted) {
             this(items, omitted, false);
         }
@@ -35,10 +33,10 @@ public final class Shortlist<T> {
     private int omitted;
 
     /**
-     * Makes an empty list.
+     * Creates an empty list.
      *
-     * @param size the bytes that an item counts for
-     * @param order puts the most important item first
+     * @param size an item's size in bytes
+     * @param order sorts the most important item first
      */
     public Shortlist(long maxBytes, ToLongFunction<T> size, Comparator<T> order) {
         this.maxBytes = maxBytes;
@@ -47,7 +45,7 @@ public final class Shortlist<T> {
         kept = new PriorityQueue<>(order.reversed());
     }
 
-    /** Adds an item, and drops the least important items until the rest fits. An item that exceeds the whole budget displaces nothing. */
+    /** Adds an item, and drops the least important ones until the rest fit. An item larger than the whole budget displaces nothing. */
     public synchronized void offer(T item) {
         long needed = size.applyAsLong(item);
         if (needed > maxBytes || (needed > maxBytes - bytes && order.compare(item, kept.element()) >= 0)) {

@@ -25,7 +25,7 @@ public final class SourcePositions {
 
     private SourcePositions() {}
 
-    /** The instance of one broker. A feature may keep it. */
+    /** The broker's single instance, which a feature may keep. */
     public static SourcePositions of(FeatureContext context) {
         return context.shared(SourcePositions.class, SourcePositions::new);
     }

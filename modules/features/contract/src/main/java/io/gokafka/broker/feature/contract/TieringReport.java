@@ -2,8 +2,8 @@ package io.gokafka.broker.feature.contract;
 
 import java.util.List;
 
-/** How tiered storage is doing. The feature tiering provides this. Safe for use by several threads. */
+/** The status of tiered storage, provided by the tiering feature. Thread-safe. */
 public interface TieringReport {
-    /** What an operator should do something about, each in a sentence or two. Asks the other brokers, which takes up to a second. */
+    /** The problems that need an operator's attention, in a sentence or two each. Asks the other brokers, which takes up to a second. */
     List<String> attention() throws InterruptedException;
 }

@@ -5,22 +5,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Asks the coordinators of transactions how transactions have ended. The transaction feature provides this.
- *
- * <p>Threading: safe for use by several threads; blocks.
- */
+/** Asks transaction coordinators how transactions ended. Provided by the transaction feature. Thread-safe; blocks. */
 public interface TransactionOutcomes {
     /**
-     * A transaction.
+     * Identifies a transaction.
      *
      * @param producerId the transaction's producer
-     * @param producerEpoch the epoch with which the producer has written
-     * @param number a later transaction of the producer has a higher number
+     * @param producerEpoch the epoch in which the producer wrote
+     * @param number increases with each of the producer's transactions
      */
     record Transaction(long producerId, short producerEpoch, long number) {}
 
-    /** What the coordinators know of a transaction. */
+    /** What the coordinators know about a transaction. */
     enum Fate {
         /** A coordinator may still send the marker. */
         OPEN,
@@ -33,10 +29,10 @@ public interface TransactionOutcomes {
     }
 
     /**
-     * The fates of transactions that had begun before this call.
+     * The outcomes of transactions that began before this call.
      *
-     * @param transactions each transaction with the partitions that wait for its marker
-     * @return empty when not every coordinator has answered
+     * @param transactions each transaction, with the partitions that are waiting for its marker
+     * @return empty unless every coordinator responded
      */
     Optional<Map<Transaction, Fate>> fates(Map<Transaction, Set<TopicPartition>> transactions)
             throws InterruptedException;

@@ -1,6 +1,6 @@
 /**
- * The interfaces through which one feature uses another. One feature {@linkplain io.gokafka.broker.extension.FeatureContext#provide provides} an
- * implementation. A feature that looks for the implementation also works without it.
+ * The interfaces through which one feature uses another. One feature {@linkplain io.gokafka.broker.extension.FeatureContext#provide
+ * provides} an implementation, and the features that look it up must also work without it.
  */
 @NullMarked
 package io.gokafka.broker.feature.contract;

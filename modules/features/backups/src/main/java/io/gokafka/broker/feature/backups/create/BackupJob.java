@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the backups that are due while this broker leads the metadata, one at a time, and cleans up after each.
+ * Takes scheduled and requested backups on the metadata leader, one at a time, and cleans up after each.
  *
- * <p>Threading: one worker calls {@link #pass}; the other methods are for any thread.
+ * <p>Threading: one worker calls {@link #pass}; the other methods are thread-safe.
  */
 public final class BackupJob {
     private static final System.Logger LOG = System.getLogger(BackupJob.class.getName());
@@ -44,10 +44,10 @@ public final class BackupJob {
     private volatile @Nullable BackupRun running;
     private volatile Scrubber scrubber;
 
-    /** What a failed backup of this leader has uploaded. This state is newer than the note in the store. */
+    /** What this leader's last failed backup uploaded, which is more recent than the checkpoint in the store. */
     private @Nullable StoredLogs unfinished;
 
-    /** Starts nothing. */
+    /** Creates the job without starting it. */
     public BackupJob(BackupParts parts, BackupSchedule schedule, Predicate<String> isExcluded) {
         this.isExcluded = isExcluded;
         this.parts = parts;
@@ -58,18 +58,18 @@ public final class BackupJob {
         this.scrubber = new Scrubber(parts, -1);
     }
 
-    /** How far the running backup is. */
+    /** The progress of the running backup. */
     public Optional<DescribeBackups.Progress> running() {
         return Optional.ofNullable(running).map(BackupRun::progress);
     }
 
-    /** What keeps the cleanup from its work, and whether the newest backup is damaged. */
+    /** Warns if cleanup is blocked or the newest backup is damaged. */
     public List<String> warnings() {
         return Stream.concat(cleanup.warnings().stream(), scrubber.warnings().stream())
                 .toList();
     }
 
-    /** Makes a backup if one is due, and otherwise scrubs the newest one. */
+    /** Takes a backup if one is due, and otherwise scrubs the newest one. */
     public void pass() throws InterruptedException {
         long term = cluster.term();
         if (!cluster.leads()) {
@@ -112,7 +112,7 @@ public final class BackupJob {
         try {
             point = make(term, made);
         } catch (RuntimeException e) {
-            if (parts.leadsIn(term)) { // else the next leader begins anew
+            if (parts.leadsIn(term)) { // otherwise the next leader starts over
                 String problem = Problem.of(e, cluster.kernel().failures()).text();
                 LOG.log(Level.WARNING, "Backup failed: {0}", problem);
                 note(now -> schedule.failed(

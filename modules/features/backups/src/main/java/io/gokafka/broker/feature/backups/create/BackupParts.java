@@ -9,15 +9,15 @@ import io.gokafka.broker.request.ClusterCaller;
 import io.gokafka.broker.transfer.PortableStates;
 import java.time.InstantSource;
 
-/** What the making of backups needs of its broker. */
+/** The broker services that backups and restores use. */
 public record BackupParts(
         ClusterCaller cluster, PortableStates states, Archives archives, StoreGuard guard, InstantSource clock) {
-    /** Whether this broker believes that it has led the metadata since a term began. */
+    /** Whether this broker believes that it is still the metadata leader in this term. */
     boolean leadsIn(long term) {
         return cluster.leads() && cluster.term() == term;
     }
 
-    /** As {@link ClusterCaller#confirmedImage}, and proves that no other broker has led since a term began. */
+    /** Like {@link ClusterCaller#confirmedImage}, but also proves that no other broker has led since the term began. */
     ClusterImage confirmedIn(long term) throws InterruptedException {
         ClusterImage image = cluster.confirmedImage();
         requireLeadIn(term);

@@ -30,23 +30,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Makes one backup on the metadata's leader. Threading: for one thread; {@link #progress} is for any thread. */
+/** Takes one backup on the metadata leader. Not thread-safe, except for {@link #progress}. */
 final class BackupRun {
-    /** A backup fails when its attempts have uploaded nothing for this time. */
+    /** A backup fails if its attempts upload nothing for this long. */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
-    /** For how long an attempt waits for the handovers that are under way, and for the news of their new leaders. */
+    /** How long an attempt waits for leadership transfers in progress to finish and be reported. */
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration SETTLE_PAUSE = Duration.ofMillis(200);
 
-    /** A backup whose uploads never catch up fails too. */
+    /** Ends a backup whose uploads never catch up. */
     private static final int MAX_ATTEMPTS = 50;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
 
-    /** A cut, and the taker that has its pins. */
+    /** A cut, and the taker that holds its pins. */
     private record Pinned(CutTaker taker, Cut cut) {}
 
     private final Outages outages = new Outages(System::nanoTime);
@@ -78,7 +78,7 @@ final class BackupRun {
         return problem.at(uploads.stored().uploadedBytes(), uploads.totalBytes());
     }
 
-    /** Throws the last attempt's failure when the backup is given up. */
+    /** Retries until the backup is complete. When it gives up, it throws the last attempt's failure. */
     Point run() throws InterruptedException {
         if (uploads.terms().audits()) {
             uploads.stored().forgetMissing();
@@ -155,7 +155,7 @@ final class BackupRun {
         List<Point.Lack> lacks = new ArrayList<>(scope.lacks());
         lacks.addAll(lacksOf(uploads.finish(cut.allLogs(), () -> parts.requireLeadIn(term)), cut.image()));
         Point point = point(cut, scope, states, lacks);
-        parts.guard().confirm(); // a folder may have been unmounted during the backup
+        parts.guard().confirm(); // a directory may have been unmounted during the backup
         var _ = parts.confirmedIn(term); // a later leader may delete this term's objects
         if (!archive.write(point)) {
             throw new RequestException(
@@ -166,7 +166,7 @@ final class BackupRun {
         return point;
     }
 
-    /** One lack for each log. The point still lists the objects, so a restore finds an object that was put back. */
+    /** One omission per log. The manifest still lists the lost objects, so a restore finds any that are put back. */
     private static List<Point.Lack> lacksOf(List<LogObject> lost, ClusterImage image) {
         Map<PartitionKey, Point.Lack> lacks = new LinkedHashMap<>();
         for (LogObject object : lost) {
@@ -183,7 +183,7 @@ final class BackupRun {
         return List.copyOf(lacks.values());
     }
 
-    /** A broker that did not answer the probe may have written to a folder of its own. */
+    /** A broker that missed the probe may have written to a directory of its own. */
     private void checkUploadsArrived() throws InterruptedException {
         for (Map.Entry<BrokerId, LogObject> last : uploads.lastByBroker().entrySet()) {
             if (!archive.has(last.getValue())) {
@@ -195,7 +195,7 @@ final class BackupRun {
         }
     }
 
-    /** The schemas are read after the ends, so the backup has the schema of each of its records. */
+    /** Schemas are read after the end offsets, so the backup has the schema of every record in it. */
     private Map<String, Map<String, byte[]>> states(Cut cut, Scope scope) throws InterruptedException {
         Map<String, Map<String, byte[]>> states = new TreeMap<>(cut.positions());
         UserDeletions.addTo(states, cut.image().security().deletions());

@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * When backups are made and deleted, and how the metadata notes their ends. Pure.
+ * Decides when backups are taken and expire, and how their outcomes are recorded in the metadata. Pure.
  *
  * @param store the URL of this broker's store
- * @param interval zero for no scheduled backups
+ * @param interval zero disables scheduled backups
  */
 public record BackupSchedule(String store, Duration interval, Duration retention) {
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(5);
 
-    /** Each partial backup adds a point to the store. */
+    /** Retries are spaced out because each partial backup adds a manifest to the store. */
     private static final Duration AFTER_PARTIAL = Duration.ofHours(1);
 
     private static final Pattern PARTIAL = Pattern.compile("backup \\S+ is partial: ");
     private static final int MIN_DELETIONS = 3;
     private static final int DELETED_PART = 5;
 
-    /** What the metadata says, without the outcomes in another store. */
+    /** The recorded state, ignoring outcomes that belong to another store. */
     public BackupsSet inThisStore(BackupsSet made) {
         return made.store().equals(store)
                 ? made
@@ -43,7 +43,7 @@ public record BackupSchedule(String store, Duration interval, Duration retention
                         0);
     }
 
-    /** A clock that was set back far must not stop the backups. */
+    /** Backups must continue even if the clock was set far back. */
     boolean isDue(BackupsSet noted, long now) {
         BackupsSet made = inThisStore(noted);
         if (made.askedTicket() > made.answeredTicket()) {
@@ -60,8 +60,8 @@ public record BackupSchedule(String store, Duration interval, Duration retention
     }
 
     /**
-     * The backups that one cleanup deletes, of all backups in ascending order. The age counts from the backup before the newest, and a cleanup
-     * deletes only a part. So neither a long outage nor a wrong clock ends the whole history at once.
+     * The backups that one cleanup deletes, given all backups in ascending order. Age is measured from the second newest backup, and each
+     * cleanup deletes only a fraction, so neither a long outage nor a wrong clock wipes out the whole history.
      */
     List<BackupId> expired(List<BackupId> all) {
         if (all.size() < 2) {
@@ -75,7 +75,7 @@ public record BackupSchedule(String store, Duration interval, Duration retention
                 .toList();
     }
 
-    /** After a request for a backup. */
+    /** The state after a backup is requested. */
     public static BackupsSet asked(BackupsSet made, boolean isFull) {
         long ticket = made.askedTicket() + 1;
         return new BackupsSet(
@@ -93,7 +93,7 @@ public record BackupSchedule(String store, Duration interval, Duration retention
         return new BackupsSet(made.askedTicket(), made.fullTicket(), ticket, ticket, store, Optional.of(backup), "", 0);
     }
 
-    /** The metadata notes a partial backup as a failure, so the last good backup is always whole. */
+    /** A partial backup is recorded as a failure, so the last good backup is always complete. */
     static String problemOf(String partial, List<Point.Lack> lacks) {
         return Printable.message("backup " + partial + " is partial: "
                 + lacks.getFirst().text()
@@ -106,7 +106,7 @@ public record BackupSchedule(String store, Duration interval, Duration retention
         return PARTIAL.matcher(problem).lookingAt();
     }
 
-    /** A partial backup answers a request for a full backup. Otherwise each backup would be full for as long as the lack lasts. */
+    /** A partial backup satisfies a request for a full one. Otherwise every backup would be full for as long as something is missing. */
     BackupsSet failed(BackupsSet made, long ticket, String problem, long now) {
         return new BackupsSet(
                 made.askedTicket(),

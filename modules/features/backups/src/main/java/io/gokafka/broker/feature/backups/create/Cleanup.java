@@ -20,22 +20,22 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * Deletes expired backups, and the objects that no backup needs. Runs after a backup, on the thread that makes backups. So no backup of this
- * broker is running, and the newest point is this cluster's own.
+ * Deletes expired backups and unreferenced objects. It runs on the backup thread right after a backup, so this broker has no backup running
+ * and the newest manifest is this cluster's own.
  *
- * <p>Points are deleted after the sweep, so their objects stay until the next sweep. Another cluster may be restoring such a point.
+ * <p>Manifests are deleted after the sweep, so their objects survive until the next one, in case another cluster is restoring them.
  *
- * <p>A replaced leader may still be here. That broker deletes no object of a later term, and none of its newest point, from which the next leader
- * goes on. A replaced leader may also still be writing its point, so the objects of earlier terms stay for a while.
+ * <p>A deposed leader may still be running this code. It deletes no object from a later term, and none from its newest manifest, on which
+ * the next leader builds. It may also still be writing a manifest, so objects from earlier terms get a grace period.
  */
 final class Cleanup {
     private static final System.Logger LOG = System.getLogger(Cleanup.class.getName());
 
-    /** Longer than the writing of a point can take. The property is only for tests with a fast wall clock, as this wait goes by the steady clock. */
+    /** Longer than writing a manifest can take. The wait uses the monotonic clock, so tests with a fast wall clock set the property. */
     private static final Duration GRACE =
             Duration.ofSeconds(Long.getLong("gokafka.test.cleanup-grace-seconds", 15 * 60));
 
-    /** A sweep reads every point, so cleanups are rarer than backups. */
+    /** A sweep reads every manifest, so cleanups run less often than backups. */
     private static final int SWEEPS_IN_A_RETENTION = 14;
 
     private static final Duration MAX_SWEEP_INTERVAL = Duration.ofDays(1);
@@ -53,7 +53,7 @@ final class Cleanup {
         this.schedule = schedule;
     }
 
-    /** Notes that this broker leads the metadata in a term. */
+    /** Records that this broker is the metadata leader in this term. */
     void leadsIn(long now) {
         if (now != term) {
             leadsSince = System.nanoTime();
@@ -61,12 +61,12 @@ final class Cleanup {
         }
     }
 
-    /** Whether this broker has led in a term for so long that no earlier leader can still be writing a point. For any thread. */
+    /** Whether this broker has led in this term for long enough that no earlier leader can still be writing a manifest. Thread-safe. */
     boolean isAloneIn(long ownTerm) {
         return term == ownTerm && System.nanoTime() - leadsSince >= GRACE.toNanos();
     }
 
-    /** Why the store keeps expired backups. For any thread. */
+    /** Why expired backups are not being deleted. Thread-safe. */
     List<String> warnings() {
         return refusal.filter(_ -> parts.leadsIn(term))
                 .map(why -> List.of(
@@ -75,7 +75,7 @@ final class Cleanup {
                 .orElse(List.of());
     }
 
-    /** Cleans up if that is due. A failure is logged. {@code kept} has the ids of the backups that must not expire. */
+    /** Runs a cleanup if one is due, and logs any failure. {@code kept} holds the IDs of backups that must not expire. */
     void run(long ownTerm, Set<String> kept) throws InterruptedException {
         long interval = Math.min(schedule.retention().toNanos() / SWEEPS_IN_A_RETENTION, MAX_SWEEP_INTERVAL.toNanos());
         if (System.nanoTime() - nextSweep < 0 || System.nanoTime() - leadsSince < Math.min(interval, GRACE.toNanos())) {
@@ -101,7 +101,7 @@ final class Cleanup {
     }
 
     private void expire(Archive archive, long ownTerm, Set<String> kept) throws InterruptedException {
-        // The times of the newest backups may come from a clock that nobody has confirmed.
+        // The timestamps of the newest backups may come from an unconfirmed clock.
         Instant reached = Instant.ofEpochMilli(BrokerClock.of(parts.clock()).reachedMillis());
         for (BackupId id : schedule.expired(archive.ids().stream()
                 .filter(each -> !kept.contains(each.toString()))
@@ -126,7 +126,9 @@ final class Cleanup {
                 .isPresent();
     }
 
-    /** A point that cannot be read may need any object, so nothing is deleted then. Returns false when more objects are to be deleted. */
+    /**
+     * Deletes nothing if a manifest is unreadable, since it could reference any object. Returns false if more objects remain to be deleted.
+     */
     private boolean sweep(Archive archive, long ownTerm) throws InterruptedException {
         boolean isAlone = isAloneIn(ownTerm);
         var _ = parts.confirmedIn(ownTerm);

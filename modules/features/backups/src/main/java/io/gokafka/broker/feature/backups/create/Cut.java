@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The cluster at one moment.
+ * A consistent cut of the cluster.
  *
- * @param time in milliseconds since 1970
- * @param hold for how long commits were held back
- * @param logs by the broker that has pinned them
- * @param positions by kind of state, the parts of all groups
+ * @param time in epoch milliseconds
+ * @param hold how long transaction commits were delayed
+ * @param logs grouped by the broker that pinned them
+ * @param positions the exported parts of all groups, by kind of state
  */
 record Cut(
         ClusterImage image,

@@ -33,22 +33,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Notes one moment of the cluster, in which each transaction has all of its commit markers or none.
+ * Takes a consistent cut of the cluster, which contains either all of a transaction's commit markers or none.
  *
- * <p>Each coordinator answers the hold when its earlier commits have their markers. The positions and the ends are read after all those answers.
- * Each coordinator then confirms that it has decided no commit since. So every commit lies wholly before or wholly after the readings. The
- * positions are read before the ends, so a group that has passed a record has its results in the backup.
+ * <p>Each coordinator acknowledges the hold once its earlier commits have their markers. Positions and end offsets are read after that, and
+ * each coordinator then confirms that it has decided no commit since. Every commit therefore falls entirely before or after the reads.
+ * Positions are read before end offsets, so if a group has processed a record, its output is in the backup.
  *
- * <p>For one thread and one attempt. Errors: a retriable {@link RequestException} when the moment was not caught.
+ * <p>Not thread-safe, and used for one attempt. Throws a retriable {@link RequestException} if the cut is not consistent.
  */
 final class CutTaker {
     private static final Duration PIN_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration HOLD_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Many groups may take longer than a hold lasts. The moment still counts if no transaction was committed meanwhile. */
+    /** Exporting many groups can outlast the hold. The cut is still valid if no transaction committed in the meantime. */
     private static final Duration EXPORT_TIMEOUT = Duration.ofSeconds(15);
 
-    /** A partition of an internal topic, and the kind of state that is asked for. */
+    /** A partition of an internal topic, and the kind of state to export from it. */
     private record Source(BrokerId leader, int partition, String kind) {}
 
     private final BackupParts parts;
@@ -66,7 +66,7 @@ final class CutTaker {
         this.cluster = parts.cluster();
     }
 
-    /** Names the pins. */
+    /** Identifies this attempt's pins. */
     UUID attempt() {
         return attempt;
     }
@@ -75,7 +75,7 @@ final class CutTaker {
         return scope;
     }
 
-    /** Leaves the logs pinned, also after a failure. */
+    /** Leaves the logs pinned, even on failure. */
     Cut take(StoredLogs stored) throws InterruptedException {
         ClusterImage before = cluster.confirmedImage();
         long index = cluster.kernel().metadata().latest().index();
@@ -83,7 +83,7 @@ final class CutTaker {
         List<Source> coordinators = sources(before, TopicNames.TRANSACTION_STATE, "");
         List<Source> groups = groupSources(before);
         pin(before, stored);
-        var _ = positions(groups, index); // a coordinator that is away or slow to start must not prolong the hold
+        var _ = positions(groups, index); // a coordinator that is down or slow to start must not prolong the hold
 
         long began = System.nanoTime();
         Map<Source, HoldCommits.Result> held;
@@ -116,7 +116,7 @@ final class CutTaker {
         }
     }
 
-    /** With the internal topics: a first transaction or a first group makes new coordinators. */
+    /** Includes internal topics, because the first transaction or group creates new coordinators. */
     private static Map<UUID, Integer> partitionCounts(ClusterImage image) {
         return image.topics().values().stream()
                 .filter(topic -> !BackupsImage.isRestoring(image, topic.id()))
@@ -151,7 +151,7 @@ final class CutTaker {
         return sources;
     }
 
-    /** The leader of each partition; none for a topic that is left out. */
+    /** The leader of each partition, or an empty list if the topic is left out. */
     private List<BrokerId> leadersOf(ClusterImage.Topic topic) {
         try {
             return IntStream.range(0, topic.partitionCount())
@@ -163,7 +163,7 @@ final class CutTaker {
         }
     }
 
-    /** Fails while a partition without a leader is worth waiting for. */
+    /** Fails while a leaderless partition is still worth waiting for. */
     private void findLeaders(ClusterImage image) {
         ClusterDirectory directory = cluster.kernel().directory();
         List<TopicPartition> leaderless = new ArrayList<>();
@@ -260,7 +260,7 @@ final class CutTaker {
         return byKind;
     }
 
-    /** Ends the pins. */
+    /** Releases the pins. */
     void release() throws InterruptedException {
         ClusterCaller.forEach(
                 pinning, broker -> askQuietly(broker, new PinLogs(attempt, PinLogs.Step.RELEASE, List.of())));
@@ -270,7 +270,7 @@ final class CutTaker {
         try {
             var _ = cluster.ask(broker, release, HOLD_TIMEOUT);
         } catch (RequestException _) {
-            // Holds and pins end by themselves.
+            // Holds and pins expire anyway.
         }
     }
 }

@@ -12,7 +12,7 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.List;
 import java.util.UUID;
 
-/** The brokers that have pinned the logs of one attempt. Safe for use by several threads; the methods block, and fail with a {@code RequestException}. */
+/** The brokers that pinned the logs for one attempt. Thread-safe; the methods block and throw {@code RequestException}. */
 interface LogLeaders {
     /** See {@link ListTieredObjects}. */
     List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from) throws InterruptedException;
@@ -20,7 +20,7 @@ interface LogLeaders {
     /** See {@link UploadLog}. */
     LogObject upload(BrokerId leader, PartitionKey log, long from) throws InterruptedException;
 
-    /** Asks the brokers while this broker leads the metadata in a term. */
+    /** Sends the requests for as long as this broker is the metadata leader in this term. */
     record OfCluster(BackupParts parts, UUID attempt, long term) implements LogLeaders {
         @Override
         public List<TieredObject> tiered(BrokerId leader, PartitionKey log, long from) throws InterruptedException {

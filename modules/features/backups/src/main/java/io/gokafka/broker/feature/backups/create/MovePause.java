@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Pauses the moves and handovers of all brokers, so that leaders and coordinators stay while a backup notes its moment. The pause only saves
- * attempts: the backup proves each leadership anyway. A broker of an earlier version does not pause. For one thread.
+ * Pauses reassignments and leadership transfers on all brokers, so that leaders and coordinators stay put during a cut. This only saves
+ * retries, because the backup verifies every leadership anyway. Not thread-safe.
  */
 record MovePause(ClusterCaller cluster, UUID id, List<BrokerId> brokers) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -35,7 +35,7 @@ record MovePause(ClusterCaller cluster, UUID id, List<BrokerId> brokers) {
             try {
                 var _ = cluster.ask(broker, new PinLogs(id, step, List.of()), TIMEOUT);
             } catch (RequestException _) {
-                // A pause ends by itself.
+                // The pause expires anyway.
             }
         });
     }

@@ -5,19 +5,19 @@ import io.gokafka.broker.feature.backups.store.LogContent;
 import io.gokafka.broker.feature.backups.store.LogObject;
 import java.util.List;
 
-/** Decides which stored objects of a log a new backup goes on from. Pure. */
+/** Decides which of a log's stored objects a new backup builds on. Pure. */
 final class ObjectPlan {
-    /** So many small objects are replaced by one, or a quiet partition would add an object to the list with each backup for ever. */
+    /** This many small objects are replaced by one. Otherwise a quiet partition would gain an object with every backup, forever. */
     private static final int MERGED_OBJECTS = 24;
 
-    /** Fewer objects of a small log are not worth a new upload. */
+    /** A small log with fewer objects than this is not worth uploading again. */
     private static final int FEW_OBJECTS = 8;
 
     private static final long SMALL_BYTES = LogContent.MAX_BATCH_BYTES;
 
     private ObjectPlan() {}
 
-    /** The objects that stay in the backup. The upload goes on at their end, or at the log's start. */
+    /** The objects to keep. The upload continues from their end, or from the log start offset. */
     static List<LogObject> kept(List<LogObject> stored, PinLogs.Noted log) {
         List<LogObject> live =
                 stored.stream().filter(object -> object.end() > log.start()).toList();
@@ -33,18 +33,18 @@ final class ObjectPlan {
             return List.of(); // compaction has removed most of what the objects hold
         }
         List<LogObject> merged = withoutSmallEnd(live, log);
-        // Objects below the removed tombstones cannot be merged. Only an upload of the whole log replaces them.
+        // Objects below the removed tombstones cannot be merged, only replaced by uploading the whole log.
         return isCompacted && LogObject.countOf(merged) >= MERGED_OBJECTS * (1 + log.bytes() / SMALL_BYTES)
                 ? List.of()
                 : merged;
     }
 
-    /** The objects may hold a value whose tombstone, or a transaction whose marker, compaction has removed before a backup had it. */
+    /** The objects may hold a value or transaction whose tombstone or marker was compacted away before any backup saw it. */
     private static boolean mayGoOnAt(long offset, PinLogs.Noted log) {
         return offset >= log.tombstonesBelow() && offset >= log.start() && offset <= log.end();
     }
 
-    /** An object is uploaded again only with at least as many other bytes, so each byte is uploaded a few times at most. */
+    /** An object is uploaded again only together with at least as many other bytes, so each byte is uploaded just a few times. */
     private static List<LogObject> withoutSmallEnd(List<LogObject> live, PinLogs.Noted log) {
         for (int first = Math.max(0, live.size() - 8 * MERGED_OBJECTS);
                 first <= live.size() - MERGED_OBJECTS;
@@ -59,12 +59,12 @@ final class ObjectPlan {
         return live;
     }
 
-    /** The first offset that some kept objects lack. */
+    /** The first offset that the kept objects do not cover. */
     static long next(List<LogObject> kept, PinLogs.Noted log) {
         return kept.isEmpty() ? log.start() : kept.getLast().end();
     }
 
-    /** About how many bytes have to be uploaded after some kept objects. */
+    /** An estimate of the bytes left to upload after the kept objects. */
     static long bytesLeft(List<LogObject> kept, PinLogs.Noted log) {
         long offsets = log.end() - log.start();
         return offsets == 0 ? 0 : (long) ((double) log.bytes() * (log.end() - next(kept, log)) / offsets);

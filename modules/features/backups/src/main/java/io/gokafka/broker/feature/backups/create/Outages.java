@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** For how long each partition has had no leader, over the attempts of one backup. For one thread. */
+/** Tracks how long each partition has been leaderless, across the attempts of one backup. Not thread-safe. */
 final class Outages {
-    /** After this time without a leader, a partition is left out. An election takes much less. */
+    /** A partition that has been leaderless for this long is left out. An election is much faster. */
     static final Duration LEAVE_OUT_AFTER = Duration.ofSeconds(15);
 
-    /** A planned change of the leader takes less. */
+    /** A planned leadership transfer is faster than this. */
     private static final Duration HANDOVER_TIME = Duration.ofSeconds(2);
 
     private final LongSupplier nanos;
@@ -24,7 +24,7 @@ final class Outages {
         this.nanos = nanos;
     }
 
-    /** Takes all partitions that have no leader now. */
+    /** Records the full set of partitions that are leaderless now. */
     void observe(Collection<TopicPartition> leaderless) {
         observedAt = nanos.getAsLong();
         Map<TopicPartition, Long> now = new LinkedHashMap<>();
@@ -32,14 +32,14 @@ final class Outages {
         since = now;
     }
 
-    /** The partitions without a leader that must not be left out yet. */
+    /** The leaderless partitions that are still worth waiting for. */
     List<TopicPartition> awaited() {
         return since.keySet().stream()
                 .filter(partition -> !exceeds(partition, LEAVE_OUT_AFTER))
                 .toList();
     }
 
-    /** Whether the backup waits for more than handovers. */
+    /** Whether the backup is waiting for a failover, as opposed to a planned transfer. */
     boolean awaitsFailover() {
         return awaited().stream().anyMatch(partition -> exceeds(partition, HANDOVER_TIME));
     }

@@ -32,21 +32,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs that this broker has pinned for a backup, and their uploads. A new attempt ends the pins of the attempt before.
+ * Pins this broker's logs for a backup and uploads them. A new attempt releases the previous attempt's pins.
  *
- * <p>Threading: safe for use by several threads; the requests block.
+ * <p>Threading: thread-safe; the requests block.
  */
 public final class PinnedLogs {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TIERING_WAIT = Duration.ofSeconds(10);
 
-    /** Moves go on by themselves after this time. */
+    /** Reassignments resume automatically after this long. */
     private static final Duration MAX_PAUSE = TIERING_WAIT.plusSeconds(5);
 
-    /** A change of voters takes much less. */
+    /** A voter change is much faster than this. */
     private static final Duration NEW_TERM_WAIT = Duration.ofSeconds(2);
 
-    /** Pins end by themselves when the backup's broker has been silent for this time. */
+    /** Pins expire if the broker that takes the backup is silent for this long. */
     private static final Duration LEASE = StoreChecks.STORE_TIMEOUT.plusMinutes(1);
 
     private static final class Attempt {
@@ -66,7 +66,7 @@ public final class PinnedLogs {
     private final AtomicReference<@Nullable Attempt> current = new AtomicReference<>();
     private final AtomicReference<@Nullable UUID> pausedFor = new AtomicReference<>();
 
-    /** Pins nothing. */
+    /** Starts with no pins. */
     public PinnedLogs(ClusterCaller cluster, Archives archives) {
         this.cluster = cluster;
         this.archives = archives;
@@ -114,7 +114,7 @@ public final class PinnedLogs {
         }
     }
 
-    /** Records that tiered storage uploads now need no second upload. The backup uploads the rest itself. */
+    /** Records that tiered storage is uploading right now need not be uploaded twice. The backup uploads the rest itself. */
     private static void awaitTiering(Collection<TopicLog> partitions) throws InterruptedException {
         List<PartitionTier> tiers = partitions.stream()
                 .filter(each -> each.config().tiering().uploads())
@@ -144,7 +144,7 @@ public final class PinnedLogs {
                 ErrorCode.NO_LEADER, "the leader of partition " + topic + "-" + key.partition() + " is not ready");
     }
 
-    /** Repeats only the proofs that a change of voters has failed. Among many moves, all proofs would never succeed at once. */
+    /** Retries only the proofs that failed because of a voter change. With many reassignments, they would never all succeed at once. */
     private void proveLeadership(Attempt attempt) throws InterruptedException {
         Map<LogPin, CompletableFuture<Void>> proofs = new LinkedHashMap<>();
         attempt.pins.values().forEach(pin -> proofs.put(pin, pin.proveLeadership()));
@@ -239,7 +239,7 @@ public final class PinnedLogs {
                 .orElseThrow(() -> new RequestException(ErrorCode.INVALID_REQUEST, "the log is not pinned"));
     }
 
-    /** Ends pins that nobody uses any more. */
+    /** Releases abandoned pins. */
     public void expire() {
         releaseIf(attempt -> System.nanoTime() - attempt.usedAt > LEASE.toNanos());
     }

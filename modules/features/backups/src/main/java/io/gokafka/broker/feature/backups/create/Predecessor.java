@@ -15,16 +15,17 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What a new backup takes from the newest backup. Only that backup, and the backups that its lacks name, are safe from an earlier leader's cleanup.
+ * What a new backup inherits from the newest one. Only that backup, and those that its omissions refer to, are safe from an earlier
+ * leader's cleanup.
  *
- * @param id empty in a store without backups
- * @param lastBackups by topic, the newest backup that has the topic; under the empty name, the newest backup that has all state
- * @param isAuditDue whether the new backup compares its objects with a listing of the store
+ * @param id empty if the store has no backups
+ * @param lastBackups the newest backup that contains each topic; the empty name maps to the newest backup with all state
+ * @param isAuditDue whether the new backup checks its objects against a listing of the store
  */
 record Predecessor(String id, Map<PartitionKey, Point.Log> logs, Map<String, String> lastBackups, boolean isAuditDue) {
     private static final System.Logger LOG = System.getLogger(Predecessor.class.getName());
 
-    /** On average a backup checks at most so many objects, so the bill of a backup does not grow with the history. */
+    /** On average a backup checks at most this many objects, so its cost does not grow with the history. */
     private static final long CHECKED_BY_A_BACKUP = 20_000;
 
     private static final long MAX_AUDIT_INTERVAL = Duration.ofDays(7).toMillis();
@@ -81,7 +82,7 @@ record Predecessor(String id, Map<PartitionKey, Point.Log> logs, Map<String, Str
         }
     }
 
-    /** The lack of a whole topic, or of state for an empty name. */
+    /** The omission of a whole topic, or of state if the name is empty. */
     Point.Lack lack(String topic, String text) {
         return new Point.Lack(topic, text, lastBackups.getOrDefault(topic, ""));
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides what one attempt of a backup leaves out, and remembers the reasons. For one thread. */
+/** Decides what one backup attempt leaves out, and records why. Not thread-safe. */
 final class Scope {
     private final Predicate<String> isExcluded;
     private final Predecessor before;
@@ -23,13 +23,13 @@ final class Scope {
         this.mayBePartial = mayBePartial;
     }
 
-    /** The state in internal topics is exported instead. */
+    /** Skips internal topics, whose state is exported instead. */
     private static Stream<ClusterImage.Topic> topicsOf(ClusterImage image) {
         return image.topics().values().stream()
                 .filter(topic -> !topic.isInternal() && !BackupsImage.isRestoring(image, topic.id()));
     }
 
-    /** The topics that a whole backup has. */
+    /** The topics in a complete backup. */
     List<ClusterImage.Topic> wanted(ClusterImage image) {
         return topicsOf(image).filter(topic -> !excludes(image, topic.name())).toList();
     }
@@ -41,12 +41,12 @@ final class Scope {
                 .toList();
     }
 
-    /** A restore replaces a topic only after a backup has saved the topic. */
+    /** A topic that a restore is replacing is never excluded, because it must be backed up first. */
     private boolean excludes(ClusterImage image, String topic) {
         return isExcluded.test(topic) && !BackupsImage.of(image).replaces(topic);
     }
 
-    /** Goes on without a topic, or without some state for an empty name. Throws the reason when the attempt must be whole. */
+    /** Continues without a topic, or without some state if the name is empty. Throws {@code reason} if the attempt must be complete. */
     void leaveOut(String topic, String effect, RequestException reason) {
         if (!mayBePartial || !reason.code().isRetriable()) {
             throw reason;

@@ -18,8 +18,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes round a backup's objects, a few in each step, and compares their checksums. Its position is a partition and an offset, so it carries
- * over to the next backup. It begins at a random position, so that restarts do not keep it from reaching every object. Not thread-safe; blocks.
+ * Cycles through a backup's objects, a few per step, and verifies their checksums. Its position is a partition and an offset, so it carries
+ * over to the next backup. It starts at a random position, so that restarts do not keep it from reaching every object. Not thread-safe;
+ * blocks.
  */
 final class ScrubCursor {
     static final int OBJECTS_PER_STEP = 32;

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the newest backup back, because every later backup would inherit a damaged object. It takes one {@link ScrubCursor} step before each
- * backup and further steps in between, and records what it finds in {@link Archive#damaged} for the next backup to replace.
+ * Reads the newest backup back, because every later backup would inherit a damaged object. It takes one {@link ScrubCursor} step before
+ * each backup and more in between, and records what it finds in {@link Archive#damaged} for the next backup to replace.
  *
- * <p>Threading: for the thread that makes backups; {@link #warnings} is for any thread. There is one instance for each metadata term.
+ * <p>Threading: used by the backup thread, except that {@link #warnings} is thread-safe. There is one instance per metadata term.
  */
 final class Scrubber {
     private static final System.Logger LOG = System.getLogger(Scrubber.class.getName());

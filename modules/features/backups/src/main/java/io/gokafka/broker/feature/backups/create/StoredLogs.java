@@ -15,13 +15,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The entries that the store has of each log. Notes the entries in the store now and then, for the metadata's next leader. Safe for use by several threads. */
+/** Tracks the stored entries of each log, and periodically checkpoints them to the store for the next metadata leader. Thread-safe. */
 final class StoredLogs {
     private static final System.Logger LOG = System.getLogger(StoredLogs.class.getName());
     private static final Duration NOTE_PAUSE = Duration.ofSeconds(10);
     private static final long BYTES_BETWEEN_NOTES = 16_000_000;
 
-    /** A note has up to a few KB for each log, which stays near a hundredth of the uploads. */
+    /** A checkpoint takes up to a few KB per log, so this keeps checkpoints near 1% of the uploaded bytes. */
     private static final long BYTES_BETWEEN_NOTES_FOR_A_LOG = 200_000;
 
     private final Archive archive;
@@ -60,14 +60,14 @@ final class StoredLogs {
         return uploadedBytes.get();
     }
 
-    /** Forgets each log's own objects from the first object that the store lacks. */
+    /** Forgets each log's own objects, starting at the first one that is missing from the store. */
     void forgetMissing() throws InterruptedException {
         for (LogObject lost : archive.tree().missing(logs.values().stream().flatMap(log -> log.own().stream()))) {
             forgetFrom(lost);
         }
     }
 
-    /** Forgets each log's own objects from the first one that the {@link Scrubber} has found damaged. */
+    /** Forgets each log's own objects, starting at the first one that the {@link Scrubber} found damaged. */
     void forgetDamaged() throws InterruptedException {
         for (LogObject damaged : archive.damaged()) {
             if (archive.tree()
@@ -86,7 +86,7 @@ final class StoredLogs {
                         .toList());
     }
 
-    /** Counts an upload, and writes a note if a note is due. */
+    /** Counts an upload, and writes a checkpoint if one is due. */
     void uploaded(long bytes) throws InterruptedException {
         long all = uploadedBytes.addAndGet(bytes);
         if (!noting.tryLock()) {

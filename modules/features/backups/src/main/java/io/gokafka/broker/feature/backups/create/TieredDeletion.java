@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the tiered objects that no backup has, while no backup of this broker is running. The objects were unlisted before the leadership is
- * confirmed here, so a later leader's backup cannot list them. For one thread at a time.
+ * Deletes tiered objects that no backup references, while this broker has no backup running. The objects left their partitions' lists
+ * before leadership is confirmed here, so a later leader's backup cannot reference them. Not thread-safe.
  */
 final class TieredDeletion {
 
@@ -30,7 +30,7 @@ final class TieredDeletion {
     /** Returns how many objects were deleted. {@code isAlone} is {@link Cleanup#isAloneIn}. */
     int run(List<String> keys, long term, boolean isAlone) throws InterruptedException {
         BackupsSet made = BackupsImage.of(parts.confirmedIn(term)).made();
-        // In a cluster that makes backups, an earlier leader may still be writing a point.
+        // If the cluster takes backups, an earlier leader may still be writing a manifest.
         boolean mayBeWriting = schedule.interval().isPositive()
                 || made.askedTicket() > 0
                 || made.last().isPresent();
@@ -52,7 +52,7 @@ final class TieredDeletion {
         return unneeded.size();
     }
 
-    /** Reads only the new points, unless a point was deleted. */
+    /** Reads only new manifests, unless one was deleted. */
     private NeededObjects neededIn(Archive archive) throws InterruptedException {
         List<BackupId> backups = archive.ids();
         NeededObjects needed = known.get();

@@ -19,9 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Makes a backup's entries for the tiered records of logs. A usual backup lists the tiered objects, and a full backup copies those objects.
+ * Builds a backup's entries for tiered records. An incremental backup references the tiered objects, and a full backup copies them.
  *
- * <p>Threading: safe for use by several threads, with one thread for a log; blocks.
+ * <p>Threading: thread-safe, with one thread per log; blocks.
  */
 final class TieredPart {
     static final int MAX_DAMAGED = 1_000;
@@ -56,8 +56,8 @@ final class TieredPart {
             if (entries.contains(object)) {
                 listed.add(object);
             }
-            // Without entries, the backup has read those offsets from the disk, but the next one lists a tiered object
-            // again.
+            // With no entries, this backup read those offsets from disk, but the next one will reference the tiered
+            // object again.
             if (entries.contains(object)
                     || (entries.isEmpty() && object.tiered().isPresent())) {
                 kept.add(object);
@@ -75,7 +75,7 @@ final class TieredPart {
                 () -> (object.isList() ? archive.findEntries(object) : archive.findBatches(object)).isPresent());
     }
 
-    /** Lists a log's entries of tiered storage. An earlier list stays as long as that list has the same entries. */
+    /** Builds a log's tiered entries, reusing each earlier list whose entries have not changed. */
     List<LogObject> reuse(PartitionKey key, List<LogObject> listed) {
         Map<Long, LogObject> earlier = new HashMap<>();
         stored.of(key).tiered().stream()
@@ -95,12 +95,12 @@ final class TieredPart {
         return entries;
     }
 
-    /** A copy has another digest than its original, so the backup after a full backup lists the originals again. */
+    /** A copy's digest differs from the original's, so the backup after a full one references the originals again. */
     private long digestOf(LogObject tiered) {
         return terms.isFull() ? ~tiered.digest() : tiered.digest();
     }
 
-    /** Replaces a log's tiered objects by copies. Needs no pin, because no tiered object is deleted during a backup. */
+    /** Replaces a log's tiered objects with copies. This needs no pin, because tiered objects are not deleted during a backup. */
     void copy(PartitionKey key, Runnable beforeEach) throws InterruptedException {
         List<LogObject> entries = new ArrayList<>(stored.of(key).tiered());
         for (int i = 0; i < entries.size(); i++) {
@@ -130,7 +130,7 @@ final class TieredPart {
         for (LogObject object : objects.get()) {
             copies.add(copyOf(object));
         }
-        // No later attempt may take a list with an unreadable object for a copy.
+        // A later attempt must not mistake a list with an unreadable object for a complete copy.
         boolean isWhole = copies.stream().allMatch(each -> each.tiered().isEmpty());
         return Optional.of(archive.tree().write(copies, isWhole ? digestOf(index) : 0, terms.term()));
     }

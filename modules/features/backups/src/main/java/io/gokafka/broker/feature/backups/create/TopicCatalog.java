@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the names and settings of the tiered topics in the store, because a tiered object has only its topic's id. Works while this broker leads the
- * metadata. For one thread; blocks.
+ * Keeps the names and settings of tiered topics in the store, because tiered objects carry only a topic ID. Runs on the metadata leader.
+ * Not thread-safe; blocks.
  */
 public final class TopicCatalog {
     private static final System.Logger LOG = System.getLogger(TopicCatalog.class.getName());
 
-    /** The store may have lost the object. */
+    /** The catalog is rewritten periodically, in case the store has lost it. */
     private static final Duration RENEWAL = Duration.ofHours(1);
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
@@ -30,12 +30,12 @@ public final class TopicCatalog {
     private long seenIndex = -1;
     private long nextWrite = System.nanoTime();
 
-    /** Writes nothing yet. */
+    /** Does not access the store. */
     public TopicCatalog(BackupParts parts) {
         this.parts = parts;
     }
 
-    /** Writes the object if the topics have changed. */
+    /** Writes the catalog if the topics have changed. */
     public void pass() throws InterruptedException {
         long index = parts.cluster().kernel().metadata().latest().index();
         boolean isDue = System.nanoTime() - nextWrite >= 0;
@@ -83,7 +83,7 @@ public final class TopicCatalog {
             written = topics;
             return true;
         } catch (ObjectStoreException | RequestException e) {
-            // The uploads fail for the same reason, and report that reason.
+            // Uploads fail for the same reason, and report it.
             LOG.log(Level.DEBUG, "Failed to store the names of tiered topics, will retry: {0}", e.getMessage());
             return false;
         }

@@ -23,16 +23,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Brings the stored entries of each log up to a cut. Outlasts the failed attempts of one backup.
+ * Uploads each log up to a cut, and keeps its progress across the attempts of one backup.
  *
- * <p>Threading: one thread calls {@link #upload} and {@link #finish}; the counts are for any thread.
+ * <p>Threading: one thread calls {@link #upload} and {@link #finish}; the counters are thread-safe.
  */
 final class Uploads {
     /**
-     * How a backup is made.
+     * The options of one backup.
      *
-     * @param term of the metadata
-     * @param audits whether the backup compares its objects with a listing of the store
+     * @param term the metadata term
+     * @param audits whether to check the backup's objects against a listing of the store
      */
     record Terms(long term, boolean isFull, boolean audits) {}
 
@@ -42,7 +42,7 @@ final class Uploads {
     private final Terms terms;
     private final TieredPart tiered;
 
-    /** By log, the first offset of a lost tiered object whose records the leader's disk still has. */
+    /** For each log, the first offset of a lost tiered object whose records are still on the leader's disk. */
     private final Map<PartitionKey, Long> fromDisk = new ConcurrentHashMap<>();
 
     private final Map<BrokerId, LogObject> lastByBroker = new ConcurrentHashMap<>();
@@ -74,7 +74,7 @@ final class Uploads {
         return lastByBroker;
     }
 
-    /** Uploads what the store lacks of some pinned logs. */
+    /** Uploads the parts of the pinned logs that are not in the store yet. */
     void upload(Map<BrokerId, List<PinLogs.Noted>> logs, LogLeaders leaders) throws InterruptedException {
         List<PinLogs.Noted> all =
                 logs.values().stream().flatMap(List::stream).map(this::untiered).toList();
@@ -85,7 +85,7 @@ final class Uploads {
                         .sum();
         AtomicBoolean hasFailed = new AtomicBoolean();
         Parallel.forEach(logs.entrySet(), logs.size(), broker -> {
-            // Compacted logs come first, because their compaction waits.
+            // Compacted logs go first, because the pin holds up their compaction.
             List<PinLogs.Noted> ordered = broker.getValue().stream()
                     .sorted(Comparator.comparing(log -> log.tombstonesBelow() == 0))
                     .toList();
@@ -107,7 +107,7 @@ final class Uploads {
         stored.setOwn(keyOf(log), hasLostList ? List.of() : ObjectPlan.kept(live, log));
     }
 
-    /** The part of a log that the backup reads from the disk. */
+    /** The part of a log that the backup reads from disk. */
     private PinLogs.Noted untiered(PinLogs.Noted log) {
         long lost = fromDisk.getOrDefault(keyOf(log), -1L);
         long tieredEnd = lost >= log.localStart() ? Math.min(lost, log.tieredEnd()) : log.tieredEnd();
@@ -153,8 +153,8 @@ final class Uploads {
     }
 
     /**
-     * Does the work that needs no pins. Returns the tiered objects whose records are lost. Throws a retriable {@link RequestException} when
-     * another attempt can replace a lost object.
+     * Does the work that needs no pins, and returns the tiered objects whose records are lost. Throws a retriable {@link RequestException}
+     * if another attempt can replace a lost object.
      */
     List<LogObject> finish(List<PinLogs.Noted> logs, Runnable requireLead) throws InterruptedException {
         if (terms.isFull()) {
@@ -202,7 +202,7 @@ final class Uploads {
         return isOnDisk;
     }
 
-    /** A log as the point has the log. */
+    /** The log's entry in the manifest. */
     Point.Log logOf(PinLogs.Noted log) {
         return new Point.Log(log.start(), log.end(), stored.of(keyOf(log)).tiered(), ownOf(log));
     }

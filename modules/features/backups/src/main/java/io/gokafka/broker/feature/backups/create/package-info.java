@@ -1,15 +1,15 @@
 /**
- * Makes backups. The metadata's leader runs the {@link io.gokafka.broker.feature.backups.create.BackupJob}, and the leaders of the partitions
- * upload the records ({@link io.gokafka.broker.feature.backups.create.PinnedLogs}).
+ * Takes backups. The metadata leader runs the {@link io.gokafka.broker.feature.backups.create.BackupJob}, and partition leaders upload the
+ * records ({@link io.gokafka.broker.feature.backups.create.PinnedLogs}).
  *
  * <ol>
- *   <li>{@code CutTaker} notes one moment: the positions of all groups, and then the ends of all logs. No transaction is committed meanwhile.
- *   <li>{@code ObjectPlan} decides which objects of earlier backups still serve, and {@code Uploads} adds the rest.
- *   <li>{@code BackupRun} writes the point last. A backup without its point does not exist.
- *   <li>{@code Cleanup} deletes old points, and the objects that no point needs.
+ *   <li>{@code CutTaker} takes a consistent cut: all group positions, then all log end offsets, with no transaction committing in between.
+ *   <li>{@code ObjectPlan} decides which objects from earlier backups to reuse, and {@code Uploads} uploads the rest.
+ *   <li>{@code BackupRun} writes the manifest last. A backup does not exist without it.
+ *   <li>{@code Cleanup} deletes old manifests and unreferenced objects.
  * </ol>
  *
- * <p>After any failure the run notes a new moment, and keeps the objects that it has uploaded.
+ * <p>After any failure, the run takes a new cut and keeps the objects that it has uploaded.
  */
 @NullMarked
 package io.gokafka.broker.feature.backups.create;

@@ -2,7 +2,7 @@ package io.gokafka.broker.feature.backups.identity;
 
 import java.util.Optional;
 
-/** What a store says of its owner. */
+/** The owner that a store names. */
 sealed interface Claim {
     /** The store names no owner. */
     record None() implements Claim {}
@@ -10,7 +10,7 @@ sealed interface Claim {
     /**
      * The store names its owner.
      *
-     * @param stamp empty until a leader has stamped the store, and when the stamp is damaged
+     * @param stamp empty if no leader has stamped the store yet, or if the stamp is damaged
      */
     record Of(String cluster, Optional<Stamp> stamp, boolean isDamaged) implements Claim {}
 

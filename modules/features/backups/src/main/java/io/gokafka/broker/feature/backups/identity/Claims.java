@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Reads and writes the claim and the probes in one store. Each key is overwritten, and never deleted. The methods block. */
+/** Reads and writes a store's claim and probes. Keys are overwritten, never deleted. The methods block. */
 public record Claims(ObjectStore store) {
     private static final String STAMP = "identity";
 
-    /** The only claim that brokers know below the feature level for stamps. */
+    /** The key of the owner's cluster ID, which is the only claim in a store that was never stamped. */
     public static final String CLUSTER = "cluster";
 
     private static final String POINTS = "points/";
@@ -24,10 +24,10 @@ public record Claims(ObjectStore store) {
             Pattern.compile("(probes/|" + BROKERS + "|" + POINTS + ")[\\w-]{1,64}|" + CLUSTER);
     private static final int MAX_BYTES = 1024;
 
-    /** Damage on the way passes, and damage in the store stays. */
+    /** Rereading tells corruption in transit from corruption in the store. */
     private static final int READS = 3;
 
-    /** Of an open store. */
+    /** The claims in an open store. */
     public static Claims in(Archive archive) {
         return new Claims(archive.objects());
     }
@@ -43,7 +43,7 @@ public record Claims(ObjectStore store) {
                 .orElseGet(Claim.None::new);
     }
 
-    /** The caller reads the claim afterwards, because another cluster may have been faster. */
+    /** The caller must read the claim afterward, because another cluster may have won the race. */
     void claimIfFree(String cluster) throws InterruptedException {
         var _ = store.putIfAbsent(CLUSTER, StandardCharsets.UTF_8.encode(line(cluster)));
     }
@@ -58,7 +58,7 @@ public record Claims(ObjectStore store) {
         store.put(STAMP, StandardCharsets.UTF_8.encode(stamp.text()));
     }
 
-    /** Writes a text that no copy of the store has, and returns the question for the other brokers. */
+    /** Writes content that no copy of the store can have, and returns the request with which other brokers look for it. */
     FindObject writeProbe(BrokerId broker) throws InterruptedException {
         String key = BROKERS + UUID.nameUUIDFromBytes(broker.value().getBytes(StandardCharsets.UTF_8));
         String content = line(broker.value() + " " + UUID.randomUUID());
@@ -66,7 +66,7 @@ public record Claims(ObjectStore store) {
         return new FindObject("", key, content);
     }
 
-    /** Whether the store has a probe, a point or a claim. */
+    /** Whether the store has this probe, manifest or claim. */
     public boolean has(FindObject wanted) throws InterruptedException {
         return FINDABLE.matcher(wanted.key()).matches()
                 && (wanted.content().isEmpty()

@@ -6,18 +6,18 @@ import io.gokafka.broker.feature.backups.metadata.BackupRecord.StoreSet;
 import java.util.Optional;
 
 /**
- * A store's claim beside what the cluster remembers. Pure.
+ * Compares a store's claim with what the cluster's metadata records. Pure.
  *
- * @param cluster this cluster's whole id
+ * @param cluster this cluster's full ID
  * @param url this broker's setting
- * @param known the store that the metadata remembers
- * @param needsObjects whether the cluster may need objects of the store that the cluster has used before
+ * @param known the store recorded in the metadata
+ * @param needsObjects whether the cluster may need objects from the store that it used before
  */
 record Finding(String cluster, String url, Claim claim, Optional<StoreSet> known, boolean needsObjects) {
     private static final String FIND_THE_STORE =
             " Writes and deletions are suspended. Mount the directory, fix object-store, or copy in all objects from the correct store. If the correct store is permanently lost, or this one has reappeared after a claim, run 'gokafka object-store claim'";
 
-    /** What the store is to this cluster. */
+    /** How the store relates to this cluster. */
     enum Kind {
         /** The store has no owner, and may be claimed. */
         FREE,
@@ -49,7 +49,8 @@ record Finding(String cluster, String url, Claim claim, Optional<StoreSet> known
         if (known.isPresent() && needsObjects && !isKnownStore()) {
             return Kind.OTHER_STORE;
         }
-        // Once this cluster has stamped the store, a cluster with other recoveries is a second copy like any other.
+        // Once this cluster has stamped the store, a cluster with a different recovery history is just another second
+        // copy.
         boolean hasStamped = isKnownStore() && known.orElseThrow().cluster().equals(cluster);
         if (!owner.cluster().equals(cluster) && !hasStamped) {
             return ClusterGeneration.of(cluster).replaces(ClusterGeneration.of(owner.cluster()))
@@ -59,7 +60,7 @@ record Finding(String cluster, String url, Claim claim, Optional<StoreSet> known
         return claim.stamp().filter(stamp -> stamp.isAheadOf(known)).isPresent() ? Kind.AHEAD : Kind.OWN;
     }
 
-    /** Whether two whole cluster ids differ at most by recoveries. */
+    /** Whether two full cluster IDs differ only in their recoveries, if at all. */
     static boolean isSameFamily(String one, String other) {
         return ClusterGeneration.of(one)
                 .publicId()
@@ -76,12 +77,12 @@ record Finding(String cluster, String url, Claim claim, Optional<StoreSet> known
         return known.filter(_ -> isKnownStore()).map(StoreSet::use).orElse(StoreSet.Use.EXCLUSIVE);
     }
 
-    /** Whether deletion waits for an operator. */
+    /** Whether deletion is waiting for an operator. */
     boolean isHeld() {
         return kind() == Kind.BEFORE_RECOVERY || kind() == Kind.AHEAD || use() != StoreSet.Use.EXCLUSIVE;
     }
 
-    /** Why this is the wrong store, with the remedy. */
+    /** Why this is the wrong store, and what to do about it. */
     Optional<String> problem() {
         return switch (kind()) {
             case FREE, OWN, AHEAD, BEFORE_RECOVERY -> Optional.empty();
@@ -106,7 +107,7 @@ record Finding(String cluster, String url, Claim claim, Optional<StoreSet> known
         };
     }
 
-    /** Throws {@link ObjectStoreException} for the wrong store. */
+    /** Throws {@link ObjectStoreException} if this is the wrong store. */
     void requireRightStore() {
         problem().ifPresent(text -> {
             throw ObjectStoreException.refused(text);

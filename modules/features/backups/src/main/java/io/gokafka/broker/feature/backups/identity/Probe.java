@@ -11,15 +11,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Checks that the other brokers see what this broker writes. A copy of the store has the same stamp, but lacks a new probe. Safe for use by several threads. */
+/**
+ * Checks that the other brokers see what this broker writes. A copy of the store has the same stamp, but not a fresh probe. Thread-safe.
+ */
 final class Probe {
-    /** A broker with a new setting probes at its own start, so this time only limits how long a changed mount goes unnoticed. */
+    /** A broker with a changed setting probes at startup, so this only limits how long a changed mount goes unnoticed. */
     private static final Duration TRUSTED = Duration.ofMinutes(10);
 
     private final StoreReader reader;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** The brokers that have seen the last probe, and have been reachable since. */
+    /** The brokers that saw the last probe and have been reachable since. */
     private final Set<BrokerId> witnesses = new ConcurrentSkipListSet<>();
 
     private volatile long trustedUntil = System.nanoTime();
@@ -31,24 +33,26 @@ final class Probe {
         this.reader = reader;
     }
 
-    /** Which broker has not seen the last probe. */
+    /** Names the broker that did not see the last probe. */
     Optional<String> problem() {
         return problem;
     }
 
-    /** Whether a broker has not seen the last written probe. A full store refuses the probe itself, and must still be cleaned. */
+    /**
+     * Whether a broker did not see the last probe that was written. A full store rejects the probe itself, but must still be cleaned up.
+     */
     boolean isUnshared() {
         return isUnshared;
     }
 
-    /** Whether the last probe has failed, or a broker has started since. */
+    /** Whether the last probe failed, or a broker has started since. */
     boolean isOutdated() {
         List<BrokerId> others = StoreChecks.reachableOthers(reader.cluster());
         witnesses.retainAll(others);
         return problem.isPresent() || !witnesses.containsAll(others);
     }
 
-    /** As {@link #run}, unless a recent probe has succeeded. */
+    /** Like {@link #run}, but skipped if a recent probe succeeded. */
     void runIfOld() throws InterruptedException {
         if (problem.isPresent() || System.nanoTime() - trustedUntil >= 0) {
             run();

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/** The content of the object {@code identity}. The components are those of {@link StoreSet}. */
+/** The content of the {@code identity} object. See {@link StoreSet} for the components. */
 record Stamp(UUID store, String cluster, long number, UUID token, long checkMillis) {
     private static final String ID = "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})";
     private static final Pattern TEXT = Pattern.compile(
@@ -18,14 +18,14 @@ record Stamp(UUID store, String cluster, long number, UUID token, long checkMill
         return new Stamp(record.store(), record.cluster(), record.number(), record.token(), record.checkMillis());
     }
 
-    /** Only gives a store its id. Leaders that do so at the same time choose the same id. */
+    /** A stamp that only assigns the store its ID. Leaders that race to do so pick the same ID. */
     static Stamp first(String cluster, String url, Optional<StoreSet> before) {
         String seed = cluster + " " + url + " "
                 + before.map(each -> each.store().toString()).orElse("");
         return new Stamp(UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)), cluster, 0, new UUID(0, 0), 0);
     }
 
-    /** Empty for a damaged text. */
+    /** Empty if the text is corrupt. */
     static Optional<Stamp> parse(String text) {
         return Optional.of(TEXT.matcher(text))
                 .filter(Matcher::matches)
@@ -46,7 +46,7 @@ record Stamp(UUID store, String cluster, long number, UUID token, long checkMill
         return lines + "crc32c=" + checksum.getValue() + "\n";
     }
 
-    /** Whether no leader can have written this stamp, by metadata with a latest stamp. */
+    /** Whether this stamp is one that no leader can have written, given the latest stamp in the metadata. */
     boolean isAheadOf(Optional<StoreSet> known) {
         return known.map(latest ->
                         number > latest.number() || (number == latest.number() && !token.equals(latest.token())))

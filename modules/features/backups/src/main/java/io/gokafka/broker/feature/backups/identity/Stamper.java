@@ -12,18 +12,18 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** Keeps the stamp of the metadata's leader in the store. Safe for use by several threads; blocks. */
+/** Keeps the metadata leader's stamp in the store. Thread-safe; blocks. */
 final class Stamper {
-    /** A second copy gets this many of its checks to answer a stamp. */
+    /** How many check intervals a second copy gets to overwrite a stamp. */
     private static final int CHECKS_TO_ANSWER = 3;
 
     private static final Duration SLACK = Duration.ofSeconds(1);
 
     /**
-     * The time for which the store has had only stamps with one token.
+     * A period in which every stamp in the store has had the same token.
      *
-     * @param since by the steady clock
-     * @param isSettled whether a second copy would have answered by now
+     * @param since on the monotonic clock
+     * @param isSettled whether a second copy would have overwritten the stamp by now
      */
     private record Tenure(long term, UUID token, long since, boolean isSettled) {}
 
@@ -43,7 +43,7 @@ final class Stamper {
         this.checkInterval = checkInterval;
     }
 
-    /** Whether a finding shows this leader's stamp, and a second copy would have answered that stamp by now. */
+    /** Whether the store has this leader's stamp, and a second copy would have overwritten it by now. */
     boolean isSettled(Finding found) {
         return tenureIn(found).filter(Tenure::isSettled).isPresent();
     }
@@ -56,9 +56,9 @@ final class Stamper {
     }
 
     /**
-     * Stamps the cluster's own store unless the store has this leader's stamp. Returns the finding afterwards.
+     * Stamps the cluster's own store unless it already has this leader's stamp, and returns the resulting state.
      *
-     * @param advances whether to stamp in any case, so that all earlier copies of the disks are recognised at their start
+     * @param advances whether to stamp regardless, so that any earlier copy of the disks is detected when it starts
      */
     Finding keep(boolean advances) throws InterruptedException {
         long begun = System.nanoTime();
@@ -76,7 +76,7 @@ final class Stamper {
         });
     }
 
-    /** A free store has no object that a second copy could need, so the first stamp is settled at once. */
+    /** An unclaimed store has nothing that a second copy could need, so the first stamp is settled immediately. */
     Finding claimFree() throws InterruptedException {
         return withFinding(found -> {
             if (found.kind() == Finding.Kind.FREE) {
@@ -89,7 +89,10 @@ final class Stamper {
         });
     }
 
-    /** Stamps the store on an operator's word, if the store is still the store that was checked. A running second copy answers this stamp too. */
+    /**
+     * Stamps the store at an operator's request, provided that it has not changed since it was checked. A running second copy overwrites
+     * this stamp too.
+     */
     Finding force(Finding checked, StoreSet.Use use) throws InterruptedException {
         return withFinding(found -> {
             if (!found.problem().equals(checked.problem())) {
@@ -108,7 +111,7 @@ final class Stamper {
                     ? found
                     : reader.read();
         } catch (ObjectStoreException e) {
-            // A second copy cannot answer while the store fails.
+            // A second copy cannot respond while the store is failing.
             tenure = tenure.map(own -> new Tenure(own.term(), own.token(), System.nanoTime(), own.isSettled()));
             throw e;
         } finally {
@@ -129,7 +132,7 @@ final class Stamper {
         Optional<StoreSet> known = found.known();
         Stamp present = found.claim().stamp().orElseGet(() -> Stamp.first(found.cluster(), found.url(), known));
         if (found.claim().stamp().isEmpty()) {
-            reader.claims().write(present); // the metadata must never remember an id that no store has
+            reader.claims().write(present); // the metadata must never record an ID that no store has
         }
         long othersCheck = Math.max(
                 known.map(StoreSet::checkMillis).orElse(0L), present.isAheadOf(known) ? present.checkMillis() : 0);
@@ -163,7 +166,7 @@ final class Stamper {
         tenure = Optional.of(new Tenure(own.term(), own.token(), own.since(), true));
     }
 
-    /** A finding counts only if the finding had the latest stamp. Otherwise a later leader's stamp would pass for the stamp of a second copy. */
+    /** Commits only if the store was checked against the latest stamp. Otherwise a later leader's stamp would look like a second copy's. */
     private void commit(Optional<StoreSet> known, StoreSet next) throws InterruptedException {
         cluster.change(image -> {
             Optional<StoreSet> latest = reader.knownIn(image);

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether this broker may write or delete in its own store. {@link SharedStore} describes the methods of the same names.
+ * Decides whether this broker may write to or delete from its own store. {@link SharedStore} documents the methods of the same name.
  *
- * <p>Threading: safe for use by several threads; the methods that declare {@link InterruptedException} block. Errors: {@link ObjectStoreException},
- * and {@link RequestException} when a stamp cannot be committed.
+ * <p>Threading: thread-safe; methods that declare {@link InterruptedException} block. They throw {@link ObjectStoreException}, or {@link
+ * RequestException} if a stamp cannot be committed.
  */
 public final class StoreGuard {
     private static final Duration MIN_CHECK = Duration.ofSeconds(1);
 
-    /** A new leader waits for three such checks before the leader deletes. */
+    /** A new leader waits for three checks before it deletes anything. */
     private static final Duration MAX_LEADER_CHECK = Duration.ofMinutes(1);
 
     private static final Duration METADATA_WAIT = Duration.ofSeconds(2);
@@ -34,13 +34,13 @@ public final class StoreGuard {
     private volatile Duration interval = Duration.ofMinutes(10);
     private volatile Optional<Finding> last = Optional.empty();
 
-    /** Why the store has refused the last regular check. */
+    /** Why the store rejected the last periodic check. */
     private volatile Optional<String> refusal = Optional.empty();
 
     /** The term in which an operator has allowed deletion without a new stamp. */
     private volatile long allowedTerm = -1;
 
-    /** Calls no store yet. */
+    /** Does not access the store. */
     public StoreGuard(ClusterCaller cluster, Archives archives) {
         this.cluster = cluster;
         this.reader = new StoreReader(cluster, archives);
@@ -57,7 +57,7 @@ public final class StoreGuard {
         return Collections.min(List.of(interval, MAX_LEADER_CHECK));
     }
 
-    /** The time from one {@link #check} to the next. */
+    /** The time between {@link #check}s. */
     Duration pause() {
         boolean needsProbe =
                 probe.isOutdated() && BackupsImage.of(cluster.image()).store().isPresent();
@@ -79,7 +79,7 @@ public final class StoreGuard {
                 .map(StoreGuard::sentence);
     }
 
-    /** Why deletion waits for an operator; only on the metadata's leader. */
+    /** Why deletion is waiting for an operator. Reported only on the metadata leader. */
     Optional<String> hold() {
         return last.filter(found -> cluster.leads() && found.isHeld())
                 .map(Finding::heldSentence)
@@ -90,7 +90,7 @@ public final class StoreGuard {
         return Printable.message(text).replaceFirst("\\.?$", ".");
     }
 
-    /** The regular check. A cluster that has never used a store writes nothing. */
+    /** The periodic check. It writes nothing if the cluster has never used a store. */
     void check() throws InterruptedException {
         try {
             Finding found = noted(cluster.leads() ? stamper.keep(false) : reader.read());
@@ -127,7 +127,10 @@ public final class StoreGuard {
         }
     }
 
-    /** Claims a free store. Fails unless this cluster may write a backup, and all brokers share the store. For the metadata's leader. */
+    /**
+     * Claims the store if it is unclaimed. Fails unless this cluster may write a backup and all brokers share the store. Call on the
+     * metadata leader.
+     */
     public void requireMayBackUp() throws InterruptedException {
         Finding before = noted(cluster.leads() ? stamper.keep(true) : reader.read());
         Finding found = claimed(before);
@@ -141,7 +144,10 @@ public final class StoreGuard {
         refusal = Optional.empty();
     }
 
-    /** Whether this cluster may delete in the store now. Writes nothing, so a full store can be cleaned. For the metadata's leader. */
+    /**
+     * Whether this cluster may delete from the store now. Writes nothing, so that a full store can be cleaned up. Call on the metadata
+     * leader.
+     */
     public boolean mayDelete() throws InterruptedException {
         Finding found = read();
         return found.kind() == Finding.Kind.OWN
@@ -151,12 +157,12 @@ public final class StoreGuard {
                 && (stamper.isSettled(found) || (cannotStamp(found) && allowedTerm == cluster.term()));
     }
 
-    /** A full store refuses a new leader's stamp. Only an operator can then say that no second copy runs. */
+    /** A full store rejects a new leader's stamp. Only an operator can then confirm that no second copy is running. */
     private boolean cannotStamp(Finding found) {
         return cluster.leads() && refusal.isPresent() && found.kind() == Finding.Kind.OWN && !stamper.isSettled(found);
     }
 
-    /** Fails unless {@link #mayDelete}. For the metadata's leader, before each batch of deletions. */
+    /** Fails unless {@link #mayDelete}. The metadata leader calls it before each batch of deletions. */
     public void requireMayDelete() throws InterruptedException {
         if (!mayDelete()) {
             throw ObjectStoreException.unavailable(
@@ -186,7 +192,7 @@ public final class StoreGuard {
         return true;
     }
 
-    /** See {@link ClaimStore}. For the metadata's leader. */
+    /** See {@link ClaimStore}. Call on the metadata leader. */
     public ClaimStore.Result accept() throws InterruptedException {
         Finding found = noted(reader.read());
         if (found.problem().isEmpty() || found.kind() == Finding.Kind.OTHER_CLUSTER) {
@@ -194,7 +200,7 @@ public final class StoreGuard {
             return new ClaimStore.Result(found.url(), found.kind() == Finding.Kind.FREE);
         }
         probe.run();
-        // Nothing shows who needs the objects that this store has already.
+        // There is no telling who needs the objects that are already in this store.
         boolean isBlank = found.kind() == Finding.Kind.EMPTY && !reader.claims().hasBackups();
         var _ = noted(stamper.force(found, isBlank ? StoreSet.Use.EXCLUSIVE : StoreSet.Use.HELD));
         return new ClaimStore.Result(found.url(), true);
@@ -220,7 +226,7 @@ public final class StoreGuard {
         return read();
     }
 
-    /** The leader's newest stamp may reach the store before this broker's metadata. */
+    /** The leader's newest stamp may reach the store before it reaches this broker's metadata. */
     private Finding read() throws InterruptedException {
         Finding found = reader.read();
         boolean hasCaughtUp = found.kind() == Finding.Kind.AHEAD

@@ -24,7 +24,7 @@ record StoreReader(ClusterCaller cluster, Archives archives) {
         return Claims.in(archives.own());
     }
 
-    /** A fork inherits the record of its original, which does not count. */
+    /** Ignores the record that a fork inherits from its original. */
     Optional<StoreSet> knownIn(ClusterImage image) {
         return BackupsImage.of(image).store().filter(store -> Finding.isSameFamily(store.cluster(), clusterId()));
     }
@@ -36,7 +36,7 @@ record StoreReader(ClusterCaller cluster, Archives archives) {
             Claim claim = claims().readClaim(clusterId());
             ClusterImage image = cluster.image();
             Optional<StoreSet> known = knownIn(image);
-            // The leader may have given the store its id during the read.
+            // The leader may have assigned the store's ID during the read.
             if (before.equals(known.map(StoreSet::store)) || attempt == ATTEMPTS) {
                 return new Finding(
                         clusterId(),
@@ -48,7 +48,10 @@ record StoreReader(ClusterCaller cluster, Archives archives) {
         }
     }
 
-    /** As {@link #read}, for the first claim. The list of a partition that is still starting does not show whether the cluster has used a store. */
+    /**
+     * Like {@link #read}, for the first claim. Waits for partitions to start, because until then their lists do not show whether the
+     * cluster has used a store.
+     */
     Finding readAfterStart() throws InterruptedException {
         long begun = System.nanoTime();
         while (!cluster.image().topics().values().stream()
@@ -81,7 +84,7 @@ record StoreReader(ClusterCaller cluster, Archives archives) {
         return image.topics().values().stream().anyMatch(topic -> Tiering.isOnIn(topic.configs()));
     }
 
-    /** For the data of an earlier version. A fork needs a new store, although its partitions list objects. */
+    /** Detects data written before stores had stamps. A fork needs a new store, even though its partitions list objects. */
     private boolean hasUsedWithoutStamp(ClusterImage image, String url) {
         BackupsSet made = BackupsImage.of(image).made();
         return (made.last().isPresent() && made.store().equals(url))

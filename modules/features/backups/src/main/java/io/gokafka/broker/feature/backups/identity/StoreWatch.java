@@ -14,12 +14,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Checks the broker's store now and then, and reports what is wrong. One worker checks; the reports are for any thread. */
+/** Periodically checks the broker's store and reports problems. One worker runs the checks; the reports are thread-safe. */
 public final class StoreWatch {
     private static final System.Logger LOG = System.getLogger(StoreWatch.class.getName());
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** A change of any component makes a check due. */
+    /** A change in any component triggers a check. */
     private record Situation(long term, boolean leads, Optional<UUID> store) {}
 
     private final ClusterCaller cluster;
@@ -33,7 +33,7 @@ public final class StoreWatch {
         this.guard = guard;
     }
 
-    /** For a broker that has a store. */
+    /** Installs the watch on a broker that has a store. */
     public static void addTo(FeatureContext context, StoreGuard guard) {
         StoreWatch watch = new StoreWatch(context.kernel().caller(), guard);
         context.addJob(Worker.of("store-check", TICK, watch::pass));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** A record of backups in the cluster's metadata. */
+/** A metadata record of the backups feature. */
 public sealed interface BackupRecord extends ClusterRecord.OfFeature {
     @Override
     default MetadataPart.Kind writeTo(DataOutputStream out) throws IOException {
@@ -20,15 +20,15 @@ public sealed interface BackupRecord extends ClusterRecord.OfFeature {
     }
 
     /**
-     * Which backups were asked for, and how they have ended.
+     * The backups that were requested, and their outcomes.
      *
-     * @param askedTicket counts the requests for a backup
+     * @param askedTicket counts backup requests
      * @param fullTicket the last request for a full backup
-     * @param answeredTicket the backups of all requests up to this one have ended
-     * @param goodTicket the last good backup began after all requests up to this one
-     * @param store the URL of the store that the next three components are about
-     * @param problem why the last backup has failed; empty after a good backup
-     * @param failedAt when the last backup has failed, in milliseconds since 1970
+     * @param answeredTicket the backups for all requests up to this one have finished
+     * @param goodTicket the last good backup started after all requests up to this one
+     * @param store the URL of the store that the next three components refer to
+     * @param problem why the last backup failed; empty if it succeeded
+     * @param failedAt when the last backup failed, in epoch milliseconds
      */
     record BackupsSet(
             long askedTicket,
@@ -45,11 +45,11 @@ public sealed interface BackupRecord extends ClusterRecord.OfFeature {
     }
 
     /**
-     * The cluster's one restore. While the restore runs, each of its topics has a {@link ClusterRecord.CopySet} whose owner is the restore.
+     * The cluster's current or last restore. While it runs, it owns each of its topics through a {@link ClusterRecord.CopySet}.
      *
-     * @param request names the backup by its id
-     * @param notes what is not as it was in the backup
-     * @param replaced the names of the existing topics that the running restore replaces. No client can use a topic with such a name
+     * @param request names the backup by its ID
+     * @param notes how the result differs from the backup
+     * @param replaced the existing topics that the running restore replaces; clients cannot use topics with these names
      * @param skipped the offsets that the running restore skips
      */
     record RestoreSet(
@@ -65,22 +65,22 @@ public sealed interface BackupRecord extends ClusterRecord.OfFeature {
             skipped = List.copyOf(skipped);
         }
 
-        /** Of a restore that replaces and skips nothing, or has ended. */
+        /** A restore that replaces and skips nothing, or that has ended. */
         public RestoreSet(RestoreBackup request, DescribeBackups.Stage stage, List<String> notes) {
             this(request, stage, notes, Set.of(), List.of());
         }
     }
 
     /**
-     * The cluster's object store, and the latest stamp for that store. A leader commits each stamp before the leader writes the stamp into the store.
+     * The cluster's object store and its latest stamp. A leader commits each stamp before writing it to the store.
      *
-     * @param store the store's id, which a copy of the store keeps
-     * @param cluster the whole id of the cluster that has made the stamp
-     * @param url where the leader has found the store
-     * @param number grows with each stamp
-     * @param token is drawn by the leader, so two copies of a cluster make different stamps
-     * @param checkMillis the longest time between two checks of the store, in any copy of the cluster that may be running
-     * @param isPartlyLost whether the store lacks tiered records that have left the disks, and no operator has accepted that loss
+     * @param store the store's ID, which a copy of the store shares
+     * @param cluster the full ID of the cluster that made the stamp
+     * @param url where the leader found the store
+     * @param number increases with each stamp
+     * @param token chosen at random by the leader, so that two copies of a cluster make different stamps
+     * @param checkMillis the longest interval between store checks in any copy of the cluster that may be running
+     * @param isPartlyLost whether the store is missing tiered records that are gone from disk, and no operator has accepted the loss
      */
     record StoreSet(
             UUID store,
@@ -98,11 +98,11 @@ public sealed interface BackupRecord extends ClusterRecord.OfFeature {
             EXCLUSIVE,
             /** Another copy of the cluster may be running, so the cluster only reads. */
             SHARED,
-            /** Another copy of the cluster may need the objects, so the cluster writes and does not delete. */
+            /** Another copy of the cluster may need the objects, so the cluster writes but does not delete. */
             HELD
         }
 
-        /** The same stamp with another state. */
+        /** The same stamp with a different state. */
         public StoreSet with(long newCheckMillis, Use newUse, boolean isNowPartlyLost) {
             return new StoreSet(store, cluster, url, number, token, newCheckMillis, newUse, isNowPartlyLost);
         }

@@ -25,12 +25,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The values of the {@link BackupRecord}s: the fields in order, and a size before each list. */
+/** Encodes {@link BackupRecord}s: the fields in order, with a length before each list. */
 final class BackupsCodec {
     private static final Kind BACKUPS_SET = new Kind(38, 1, FeatureLevel.BASE);
     private static final Kind RESTORE_SET = new Kind(39, 1, FeatureLevel.BASE);
     private static final Kind STORE_SET = new Kind(45, 1, FeatureLevel.BASE);
-    /** For a restore that excludes, skips or replaces something. No copy guards a replaced topic, so this kind stops a broker without backups. */
+    /**
+     * A restore that excludes, skips or replaces something. A replaced topic is not protected as a mirror topic, so this kind stops a
+     * broker that runs without backups.
+     */
     private static final Kind RESTORE_SET_V2 = new Kind(39, 2, FeatureLevel.BASE);
 
     static final Map<Kind, MetadataPart.Reader> READERS = Map.of(

@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What the cluster's metadata says of backups and restores. Immutable.
+ * The state of backups and restores in the cluster metadata. Immutable.
  *
- * @param restore the restore that is running, or has ended last
+ * @param restore the running or most recent restore
  * @param store empty until the cluster has used an object store
  */
 public record BackupsImage(BackupsSet made, Optional<RestoreSet> restore, Optional<StoreSet> store)
         implements Restores {
-    /** Of a cluster that has made and restored no backup. */
+    /** The state of a cluster that has never taken or restored a backup. */
     public static final BackupsImage EMPTY = new BackupsImage(BackupsSet.NONE, Optional.empty(), Optional.empty());
 
-    /** The backups in an image; cheap. */
+    /** The backup state in a cluster image. Cheap. */
     public static BackupsImage of(ClusterImage image) {
         return image.part(BackupsImage.class).orElse(EMPTY);
     }
@@ -45,20 +45,20 @@ public record BackupsImage(BackupsSet made, Optional<RestoreSet> restore, Option
         return runningRestore().map(RestoreBackup::id);
     }
 
-    /** The request of the restore that is running. */
+    /** The request of the running restore. */
     public Optional<RestoreBackup> runningRestore() {
         return restore.filter(each -> each.stage() == DescribeBackups.Stage.RUNNING)
                 .map(RestoreSet::request);
     }
 
-    /** Whether the running restore has an id. */
+    /** Whether the restore with this ID is running. */
     public boolean isRunning(UUID restoreId) {
         return runningRestore()
                 .filter(running -> running.id().equals(restoreId))
                 .isPresent();
     }
 
-    /** Whether the running restore replaces the topic with a name; cheap. */
+    /** Whether the running restore replaces this topic. Cheap. */
     public boolean replaces(String topic) {
         return restore.isPresent() && restore.get().replaced().contains(topic);
     }
@@ -71,7 +71,7 @@ public record BackupsImage(BackupsSet made, Optional<RestoreSet> restore, Option
         };
     }
 
-    /** The records that lead to this image. None for an empty image, because earlier versions could not read them. */
+    /** The records that rebuild this image; none if it is empty. */
     List<ClusterRecord> records() {
         List<ClusterRecord> records = new ArrayList<>();
         if (!made.equals(BackupsSet.NONE)) {

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The backups' part of the cluster's metadata. The running restore owns its topics, and keeps clients and retention from those topics. */
+/** Backup state in the cluster metadata. The running restore owns its topics, and blocks clients and retention on them. */
 public final class BackupsPart implements MetadataPart {
     @Override
     public Optional<State> newState() {
         return Optional.of(new BackupsState());
     }
 
-    /** Keeps clients from a topic that is not whole yet, or is about to be replaced. All clients try again after {@code NO_LEADER}. */
+    /** Blocks clients from a topic that is incomplete or about to be replaced. All clients retry on {@code NO_LEADER}. */
     @Override
     public void checkServe(ClusterImage image, ClusterImage.Topic topic) {
         if (BackupsImage.isRestoring(image, topic.id())
@@ -28,7 +28,10 @@ public final class BackupsPart implements MetadataPart {
         }
     }
 
-    /** A restore deletes a replaced topic, and then creates its own topic. Running producers would otherwise take the name again and again. */
+    /**
+     * A restore deletes a replaced topic before creating its own. Without this check, running producers would keep re-creating the topic in
+     * between.
+     */
     @Override
     public void checkCreate(ClusterImage image, String topic) {
         if (BackupsImage.of(image).replaces(topic) && image.topic(topic).isEmpty()) {

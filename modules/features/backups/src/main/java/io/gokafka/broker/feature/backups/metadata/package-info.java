@@ -1,4 +1,4 @@
-/** The backups, the restore and the object store in the cluster's metadata, and what a restore forbids. */
+/** The metadata state of backups, restores and the object store, and the restrictions that a restore imposes. */
 @NullMarked
 package io.gokafka.broker.feature.backups.metadata;
 

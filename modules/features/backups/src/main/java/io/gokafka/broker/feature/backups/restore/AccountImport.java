@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
-/** Adds a point's users, and its settings for all brokers. No request exports those, because users have password hashes. */
+/** Restores a backup's users and cluster-wide settings. No request exports these, because users have password hashes. */
 record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, String importer) {
     private static final int USERS_AT_ONCE = 200;
 
@@ -29,7 +29,7 @@ record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, S
         return cluster.kernel().security().authorizer().mode() != SecurityMode.OFF;
     }
 
-    /** Notes what stays different from the backup. Gives the same notes before and after {@link #run}. */
+    /** Notes what will still differ from the backup. The notes are the same before and after {@link #run}. */
     void addNotes(Notes notes) {
         Map<String, String> present = cluster.image().brokerConfigs().cluster();
         BrokerConfigs.withoutName(point.settings()).forEach((name, value) -> {
@@ -62,10 +62,10 @@ record AccountImport(ClusterCaller cluster, Point point, boolean isOwnHistory, S
     }
 
     /**
-     * Hashes with different salts do not show whether the passwords are equal. A deleted user has no credentials. Pure.
+     * Hashes with different salts cannot show whether two passwords are equal. A deleted user has no credentials. Pure.
      *
      * @param after the user's credentials after the restore
-     * @param isInitial whether this is a new cluster whose initial users file has the user
+     * @param isInitial whether this is a new cluster whose initial users file contains the user
      */
     static Optional<String> userNote(List<ScramCredential> stored, List<ScramCredential> after, boolean isInitial) {
         if (Set.copyOf(stored).equals(Set.copyOf(after))) {

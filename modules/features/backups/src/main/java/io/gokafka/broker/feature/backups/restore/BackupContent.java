@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Lists the topics and groups of a point. Safe for use by several threads. */
+/** Lists the topics and groups in a backup. Thread-safe. */
 public record BackupContent(Point point, PortableStates states) {
-    /** A page ends when its names have so many characters. */
+    /** A page ends once its names add up to this many characters. */
     private static final int PAGE_CHARACTERS = 200_000;
 
-    /** What an offset counts for in a page, besides the name of its topic. */
+    /** What an offset adds to a page's size, apart from its topic name. */
     private static final int OFFSET_CHARACTERS = 20;
 
     private record Part(PortableState<?> state, String group, byte[] bytes) {}
@@ -75,7 +75,7 @@ public record BackupContent(Point point, PortableStates states) {
                 .toList();
     }
 
-    /** Where a consumer group or a share group goes on, sorted by partition. Empty for other state. */
+    /** The positions of a consumer group or share group, sorted by partition. Empty for other kinds of state. */
     static Map<TopicPartition, Long> offsetsOf(Object state) {
         Map<TopicPartition, Long> offsets = new TreeMap<>();
         if (state instanceof GroupOffsets group) {

@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans how the deleted schemas of a cluster's own backup come back. Records carry ids, so each schema keeps its id. A schema whose version number
- * is taken gets the next free number. A schema that was registered since the backup stays its subject's latest version.
+ * Plans the return of deleted schemas from the cluster's own backup. Records carry schema IDs, so each schema keeps its ID. A schema whose
+ * version number is taken gets the next free one, and a schema registered since the backup remains its subject's latest version.
  *
- * <p>The plan after an interrupted import completes that import. For one thread and one use.
+ * <p>Planning again after an interrupted import completes that import. Not thread-safe; single use.
  */
 final class DeletedSchemas {
     private final RegistryContent stored;
@@ -42,7 +42,7 @@ final class DeletedSchemas {
         this.hereByPosition = byPosition(here);
     }
 
-    /** What to import for some subjects, with the versions that those subjects refer to; empty for nothing. */
+    /** What to import for the wanted subjects, including the versions that they reference; empty if there is nothing. */
     Optional<RegistryContent> plan(Predicate<String> isWanted) {
         Map<String, List<Entry>> subjectsHere = bySubject(here);
         bySubject(stored).forEach((subject, versions) -> {
@@ -85,7 +85,7 @@ final class DeletedSchemas {
     }
 
     private void planSubject(List<Entry> versions, List<Entry> present) {
-        // In a subject that has lived on, an operator has withdrawn the softly deleted versions on purpose.
+        // If the subject still exists, an operator soft-deleted these versions on purpose.
         boolean hasLivedOn = present.stream().anyMatch(entry -> isLive(entry) && isAt(entry, storedByPosition));
         int last = Stream.concat(versions.stream(), present.stream())
                 .mapToInt(entry -> entry.version().version())
@@ -138,7 +138,7 @@ final class DeletedSchemas {
                 .anyMatch(entry -> hereByPosition.containsKey(entry.position()) && !isAt(entry, hereByPosition));
     }
 
-    /** A reference names a version's number, so the import leaves out a schema whose reference has another id here. */
+    /** A reference names a version number, so the import skips a schema whose reference has a different ID here. */
     private void planReferences() {
         Deque<Entry> open = new ArrayDeque<>(planned.values());
         while (!open.isEmpty()) {
@@ -178,7 +178,7 @@ final class DeletedSchemas {
         return added;
     }
 
-    /** The version of a subject that stands for a stored version; at best the version with the same number. */
+    /** The subject's version that corresponds to a stored one, preferably with the same number. */
     private static Optional<Entry> holder(Entry entry, List<Entry> subject) {
         return subject.stream()
                 .filter(other -> other.version().id() == entry.version().id() && (isLive(other) || !isLive(entry)))
@@ -190,7 +190,7 @@ final class DeletedSchemas {
                 .max(Comparator.comparingInt(entry -> entry.version().version()));
     }
 
-    /** Whether a registry has a version's id under the same number. */
+    /** Whether the registry has the entry's ID under the same version number. */
     private static boolean isAt(Entry entry, Map<Position, Entry> registry) {
         Entry other = registry.get(entry.position());
         return other != null && other.version().id() == entry.version().id();

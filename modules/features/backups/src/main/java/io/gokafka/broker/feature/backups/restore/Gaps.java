@@ -9,21 +9,23 @@ import io.gokafka.broker.metadata.ClusterImage.PartitionKey;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps and names the offsets that a restore skips. Pure. */
+/** Tracks and describes the offsets that a restore skips. Pure. */
 final class Gaps {
-    /** Beyond so many ranges, a partition's next gap is joined with its last range. The ranges are part of one record of the metadata. */
+    /**
+     * Beyond this many ranges, a partition's next gap is merged into its last range, because all ranges must fit in one metadata record.
+     */
     static final int MAX_RANGES = 1_000;
 
     private Gaps() {}
 
-    /** Whether the ranges have a gap already. */
+    /** Whether the ranges already cover a gap. */
     static boolean covers(List<SkippedOffsets> ranges, PartitionKey partition, DescribeRestoredLogs.Gap gap) {
         return ranges.stream()
                 .anyMatch(range ->
                         range.partition().equals(partition) && range.from() <= gap.from() && gap.end() <= range.end());
     }
 
-    /** Adds a gap. A new leader may report a gap again, and with other bounds. */
+    /** Adds a gap. A new leader may report the same gap again, possibly with different bounds. */
     static void add(List<SkippedOffsets> ranges, PartitionKey partition, DescribeRestoredLogs.Gap gap) {
         if (covers(ranges, partition, gap)) {
             return;
@@ -42,7 +44,7 @@ final class Gaps {
                 last.abortedTransactions() + (gap.from() < last.end() ? 0 : gap.openTransactions())));
     }
 
-    /** Notes a range, and what else its objects may have had. */
+    /** Adds a note about a range, and about what else its objects may have contained. */
     static void note(RestorePlan plan, Point.Topic topic, SkippedOffsets range, Notes notes) {
         String partition = plan.nameOf(topic) + "-" + range.partition().partition();
         notes.add(

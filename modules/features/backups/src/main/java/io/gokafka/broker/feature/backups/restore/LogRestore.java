@@ -33,11 +33,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One attempt to restore a partition on its leader. Goes on at the log's end. For one thread and one use; blocks.
+ * One attempt to restore a partition on its leader, resuming at the log end offset. Not thread-safe; single use; blocks.
  *
- * <p>A lost object may have had abort markers, and a producer's next commit marker would then commit the aborted records. So each transaction that
- * is open before a gap is aborted: by a marker in the gap, or else in the place of the producer's next marker. The metadata notes a gap before the
- * gap is skipped, so the next leader finds the same transactions.
+ * <p>A lost object may have held abort markers, in which case a producer's next commit marker would commit the aborted records. So every
+ * transaction that is open before a gap is aborted, either by a marker in the gap or in place of the producer's next marker. A gap is
+ * recorded in the metadata before it is skipped, so the next leader finds the same transactions.
  */
 final class LogRestore {
     private static final System.Logger LOG = System.getLogger(LogRestore.class.getName());
@@ -72,12 +72,12 @@ final class LogRestore {
         this.onProgress = onProgress;
     }
 
-    /** The gap that waits for the metadata. For any thread. */
+    /** The gap that is waiting to be recorded in the metadata. Thread-safe. */
     Optional<DescribeRestoredLogs.Gap> gap() {
         return reported;
     }
 
-    /** Returns when the partition is whole. */
+    /** Returns once the partition is fully restored. */
     void run(Point.Log log) throws InterruptedException {
         if (!partition.copy().isSealed()) {
             try (CopySession session = partition.copy().begin().orElseThrow(LogRestore::notReady)) {
@@ -102,7 +102,7 @@ final class LogRestore {
         if (log.start() > 0) {
             session.startAt(log.start());
         }
-        awaitCommit(session); // the promotion must not follow an entry that has failed
+        awaitCommit(session); // the promotion must not follow a failed entry
     }
 
     private void findDoubts(CopySession session) throws InterruptedException {
@@ -146,7 +146,7 @@ final class LogRestore {
     private boolean copyEntry(Archive archive, LogObject entry, CopySession session) throws InterruptedException {
         if (!entry.isList()) {
             return archives.transfer(
-                    2L * entry.size(), () -> copyObject(archive, entry, session)); // with the batches' copies
+                    2L * entry.size(), () -> copyObject(archive, entry, session)); // includes the copies of the batches
         }
         Optional<List<LogObject>> children = archive.findEntries(entry);
         copyEntries(children.orElse(List.of()), session);
@@ -179,7 +179,7 @@ final class LogRestore {
         return true;
     }
 
-    /** Consensus may keep a batch for long, and a slice would keep the whole object in memory. */
+    /** The consensus layer may hold a batch for a long time, and a slice would keep the whole object in memory. */
     private void append(RecordBatch stored, CopySession session) {
         RecordBatch own = RecordBatch.at(ByteBuffer.allocate(stored.sizeInBytes())
                 .put(stored.buffer().duplicate())
@@ -194,7 +194,7 @@ final class LogRestore {
         });
     }
 
-    /** Skips the needed offsets below {@code end}, if no object had those offsets. */
+    /** Skips the required offsets below {@code end} that no object contained. */
     private void skipLost(long end, CopySession session) throws InterruptedException {
         long from = firstNeeded();
         if (from >= end) {

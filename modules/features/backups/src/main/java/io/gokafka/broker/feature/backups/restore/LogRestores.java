@@ -34,7 +34,7 @@ public final class LogRestores {
 
     private record Failed(Problem problem, long retryAt) {}
 
-    /** A partition of the restore, with the id that its topic has in the backup. */
+    /** A partition being restored, with its topic's ID in the backup. */
     private record Led(PartitionKey key, TopicLog partition, UUID storedTopic) {}
 
     private final BackupParts parts;
@@ -47,7 +47,7 @@ public final class LogRestores {
     private final ReentrantLock loading = new ReentrantLock();
     private volatile @Nullable RestorePlan plan;
 
-    /** Starts nothing. {@code wake} asks for the next pass. */
+    /** Starts no work. {@code wake} requests the next pass. */
     public LogRestores(BackupParts parts, Runnable wake) {
         this.parts = parts;
         this.cluster = parts.cluster();
@@ -55,7 +55,7 @@ public final class LogRestores {
         this.wake = wake;
     }
 
-    /** Begins to restore more partitions. Returns whether a restore is running. */
+    /** Starts restoring more partitions, and returns whether a restore is running. */
     public boolean pass() {
         ClusterImage image = cluster.image();
         Optional<RestoreBackup> running = BackupsImage.of(image).runningRestore();
@@ -122,7 +122,7 @@ public final class LogRestores {
                             problem,
                             System.nanoTime() + (problem.needsOperator() ? AFTER_REFUSAL : AFTER_FAILURE).toNanos()));
         } catch (InterruptedException _) {
-            // The broker stops.
+            // The broker is shutting down.
         } finally {
             attempts.remove(led.key());
             working.remove(led.key());
@@ -152,7 +152,7 @@ public final class LogRestores {
         return new DescribeRestoredLogs.Result(logs);
     }
 
-    /** A committed promotion is never undone, so the answer needs no proof of leadership. */
+    /** A committed promotion is never undone, so the response needs no proof of leadership. */
     private DescribeRestoredLogs.Log describeRestored(Led led) {
         Optional<CopyHistory.Seal> promotion = led.partition().copy().promotion();
         Problem problem = Optional.ofNullable(failed.get(led.key()))
@@ -170,7 +170,9 @@ public final class LogRestores {
                 Optional.ofNullable(attempts.get(led.key())).flatMap(LogRestore::gap));
     }
 
-    /** A topic is deleted on this answer, and a replaced leader would lack the newest records. So each leader proves its leadership. */
+    /**
+     * A topic is deleted based on this response, and a deposed leader would miss the newest records, so each leader proves its leadership.
+     */
     private List<DescribeRestoredLogs.Log> describeReplaced(ClusterImage image) throws InterruptedException {
         List<Led> frozen = image.topics().values().stream()
                 .filter(topic ->

@@ -9,26 +9,26 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
-/** What is not as it was in a backup. Items with the same heading share a note. Safe for use by several threads. */
+/** Collects notes on how the result differs from the backup. Items with the same heading share a note. Thread-safe. */
 final class Notes {
-    /** The notes are part of one record of the metadata. */
+    /** The notes must fit in one metadata record. */
     private static final int MAX_CHARACTERS = 100_000;
 
     private static final int NOTE_CHARACTERS = 900;
 
     private final Map<String, Set<String>> itemsByHeading = new LinkedHashMap<>();
 
-    /** Adds whole sentences. */
+    /** Adds a note of complete sentences. */
     synchronized void add(String note) {
         itemsByHeading.putIfAbsent(note, new TreeSet<>());
     }
 
-    /** Adds an item to the list after a heading, which has no full stop. */
+    /** Adds an item to the list under a heading, which must not end with a period. */
     synchronized void add(String heading, String item) {
         itemsByHeading.computeIfAbsent(heading, _ -> new TreeSet<>()).add(Printable.message(item));
     }
 
-    /** All notes. A long list goes on in further notes at the end, so that {@link #bounded} keeps a note of each heading. */
+    /** All notes. A long list continues in extra notes at the end, so that {@link #bounded} keeps one note per heading. */
     synchronized List<String> all() {
         List<String> first = new ArrayList<>();
         List<String> further = new ArrayList<>();
@@ -52,12 +52,12 @@ final class Notes {
         return notes.stream().map(StringJoiner::toString).toList();
     }
 
-    /** The notes that fit a record. A last note counts the other notes, and ends with the sentence {@code where}. */
+    /** The notes that fit in a record. A final note counts the rest, and ends with the sentence {@code where}. */
     static List<String> bounded(List<String> notes, String where) {
         return bounded(notes, MAX_CHARACTERS, where);
     }
 
-    /** The same for a part of the record. */
+    /** The same, with a smaller limit. */
     static List<String> bounded(List<String> notes, int maxCharacters, String where) {
         List<String> kept = new ArrayList<>();
         int characters = 0;

@@ -94,7 +94,9 @@ record PlanNotes(RestorePlan plan, ClusterImage image, BackupSchedule schedule) 
         });
     }
 
-    /** A topic that still exists reports its ends when it is replaced. Remembered ends below the backup's are those of another topic. */
+    /**
+     * A topic that still exists reports its end offsets when it is replaced. Remembered offsets below the backup's belong to another topic.
+     */
     private boolean knowsEnds(Point.Topic topic) {
         return image.level().includes(FeatureLevel.REMOVALS)
                 && (image.topic(topic.id()).isPresent()

@@ -27,15 +27,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Removes the existing topics that have the names of a restore's topics, and loses none of their records.
+ * Removes the existing topics that a restore replaces, without losing any of their records.
  *
  * <ol>
- *   <li>The metadata freezes the names, so that clients wait. No client can create a topic with such a name.
- *   <li>The open transactions end, and a backup saves the records.
- *   <li>The topics are deleted when their leaders confirm that no log has grown beyond that backup.
+ *   <li>The metadata freezes the names, so that clients wait and cannot create topics with them.
+ *   <li>Open transactions finish, and a backup saves the records.
+ *   <li>The topics are deleted once their leaders confirm that no log has grown beyond that backup.
  * </ol>
  *
- * <p>For one thread and one restore, on the metadata's leader. The next leader finds the step from the metadata and the logs.
+ * <p>Not thread-safe; used for one restore, on the metadata leader. The next leader works out the current step from the metadata and the
+ * logs.
  */
 final class Replacement {
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
@@ -45,7 +46,7 @@ final class Replacement {
     private final RestorePlan plan;
     private long nextBackup = System.nanoTime();
 
-    /** Doubles with each backup, because each backup may add a point to the store. */
+    /** Doubles after each backup, because each one may add a manifest to the store. */
     private Duration pause = Duration.ofSeconds(5);
 
     Replacement(BackupParts parts, RestorePlan plan) {
@@ -54,7 +55,7 @@ final class Replacement {
         this.plan = plan;
     }
 
-    /** The topics that have the names of a restore's topics, and do not belong to the restore. */
+    /** The existing topics whose names the restore needs. */
     static List<ClusterImage.Topic> existing(RestorePlan plan, ClusterImage image) {
         return plan.topics().stream()
                 .flatMap(topic -> image.topic(plan.nameOf(topic)).stream())
@@ -62,7 +63,7 @@ final class Replacement {
                 .toList();
     }
 
-    /** Returns when the names are free. Otherwise throws a {@link RequestException} that says what the restore waits for. */
+    /** Returns if the names are free, and otherwise throws a {@link RequestException} that says what the restore is waiting for. */
     void run() throws InterruptedException {
         List<ClusterImage.Topic> topics = existing(plan, cluster.image());
         if (topics.isEmpty()) {
@@ -95,7 +96,7 @@ final class Replacement {
                 throw askForBackup(topic, made);
             }
         }
-        if (!askEnds(topics).equals(allEnds)) { // the store may have taken long
+        if (!askEnds(topics).equals(allEnds)) { // the store may have been slow
             throw saving(topics.getFirst());
         }
         cluster.change(image -> RestoreDecisions.deleteReplaced(image, id, topics, allEnds, notes.all()));
@@ -117,14 +118,17 @@ final class Replacement {
                 : Optional.of(own.remembered(ids.getLast().toString()));
     }
 
-    /** By the topic's id, the ends of its logs. */
+    /** The log end offsets, by topic ID. */
     private Map<UUID, List<Long>> askEnds(List<ClusterImage.Topic> topics) throws InterruptedException {
         Map<PartitionKey, DescribeRestoredLogs.Log> logs =
                 RestorePoll.askLeaders(cluster, plan.request().id());
         return topics.stream().collect(Collectors.toMap(ClusterImage.Topic::id, topic -> ends(topic, logs)));
     }
 
-    /** A leader answers only when its broker knows of the freeze. A transaction that commits after the backup would be aborted in the backup. */
+    /**
+     * A leader responds only once its broker knows about the freeze. A transaction that commits after the backup would appear aborted in
+     * it.
+     */
     private static List<Long> ends(ClusterImage.Topic topic, Map<PartitionKey, DescribeRestoredLogs.Log> logs) {
         List<Long> ends = new ArrayList<>();
         for (int number = 0; number < topic.partitionCount(); number++) {
@@ -156,7 +160,7 @@ final class Replacement {
         return true;
     }
 
-    /** Returns what the restore waits for. */
+    /** Returns what the restore is waiting for. */
     private RequestException askForBackup(ClusterImage.Topic topic, BackupsSet made) throws InterruptedException {
         if (System.nanoTime() - nextBackup >= 0) {
             cluster.change(

@@ -43,15 +43,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Begins a restore, unless the restore is bound to fail. For the metadata's leader; safe for use by several threads; blocks. */
+/** Starts a restore, unless it is bound to fail. Runs on the metadata leader. Thread-safe; blocks. */
 public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedStore ownStore) {
-    /** The search for missing objects must end before the client's request times out. The restore itself finds the other missing objects. */
+    /** The search for missing objects must finish before the client's request times out. The restore itself finds any others. */
     private static final Duration SEARCH_TIME = Duration.ofMinutes(1);
 
     private static final Duration ELECTION_TIME = Duration.ofSeconds(10);
     private static final long MAX_SEARCHED_OBJECTS = 500_000;
 
-    /** The names are part of one record of the metadata. */
+    /** The names must fit in one metadata record. */
     private static final int MAX_REPLACED = 1_000;
 
     private static final long MEGABYTE = 1_000_000;
@@ -60,10 +60,10 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         return parts.cluster();
     }
 
-    /** See {@link RestoreBackup}. The request's store is normalized and allowed. */
+    /** See {@link RestoreBackup}. The request's store must already be normalized and allowed. */
     public Backup begin(RestoreBackup asked) throws InterruptedException {
         Backup backup = check(asked).backup();
-        // With the store's URL, the restore goes on when the brokers get another object-store.
+        // Recording the store's URL lets the restore continue even if object-store is changed.
         RestoreBackup request =
                 asked.withSource(backup.id(), parts.archives().of(asked.store()).url());
         cluster().change(image -> RestoreDecisions.begin(image, request));
@@ -142,7 +142,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         }
     }
 
-    /** Otherwise the other replaced topics would be closed to clients for as long as the leader is missing. */
+    /** Otherwise the other replaced topics would be unavailable for as long as this one has no leader. */
     private void requireLeaders(ClusterImage.Topic topic) throws InterruptedException {
         ClusterDirectory directory = cluster().kernel().directory();
         long deadline = System.nanoTime() + ELECTION_TIME.toNanos();
@@ -161,7 +161,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         }
     }
 
-    /** A new cluster backs itself up while the cluster is empty. A script must not take the restore of that backup for a success. */
+    /** A new cluster backs itself up while it is still empty. A script must not mistake restoring that backup for a success. */
     private void checkNotEmpty(RestorePlan plan, RestoreBackup asked) {
         String backup =
                 "backup " + plan.request().backup() + " in " + plan.request().store();
@@ -249,7 +249,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         }
     }
 
-    /** What the topics take on the disks: one replica of each partition, and all replicas. */
+    /** The disk space that the topics need, for one replica of each partition and for all replicas. */
     private record Size(long once, long replicated) {}
 
     private Size checkTopics(RestorePlan plan) throws InterruptedException {
@@ -257,7 +257,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         for (Point.Topic topic : plan.topics()) {
             ClusterImage image = cluster().image();
             CreateTopic wanted = plan.creation(topic, image, ownStore.exists());
-            // The topic that is replaced still has the name. A factor that the operator names must be possible now.
+            // The topic being replaced still holds the name. An explicit replication factor must be achievable now.
             boolean isReplaced = image.topic(wanted.name()).isPresent() && !TopicNames.isInternal(wanted.name());
             CreateTopic trial = new CreateTopic(
                     isReplaced ? plan.request().id().toString() : wanted.name(),
@@ -273,7 +273,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         return size;
     }
 
-    /** A replaced topic gives its replicas back. */
+    /** A replaced topic frees its replicas. */
     private void checkPartitions(RestorePlan plan) {
         ClusterImage image = cluster().image();
         long added = 0;
@@ -288,7 +288,9 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
         cluster().kernel().metadata().checkRoomForReplicas(added);
     }
 
-    /** Checks all topics together, and only here: a refusal after {@code --replace} has deleted a topic would leave that topic deleted. */
+    /**
+     * Checks all topics together, and only here, because a rejection after {@code --replace} has deleted a topic would leave it deleted.
+     */
     private void checkLimits(RestorePlan plan) {
         ClusterImage image = cluster().image();
         List<TopicPlan.Topic> topics = plan.topics().stream()
@@ -304,7 +306,7 @@ public record RestoreChecks(BackupParts parts, BackupSchedule schedule, SharedSt
                 .check(image);
     }
 
-    /** A broker keeps at most one replica of each partition. A broker that does not tell its space may have enough. */
+    /** A broker holds at most one replica of each partition. One that does not report its free space is assumed to have enough. */
     private void checkRoom(Size size) throws InterruptedException {
         long needed = size.replicated();
         long room = 0;

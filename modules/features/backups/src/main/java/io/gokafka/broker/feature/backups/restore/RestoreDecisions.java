@@ -29,12 +29,12 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The changes of the metadata that begin and end a restore. Pure. A refusal is a {@link RequestException}. */
+/** Decides the metadata changes that start and end a restore. Pure. Rejections are {@link RequestException}s. */
 public final class RestoreDecisions {
 
     private RestoreDecisions() {}
 
-    /** The restore with an id, in any stage. */
+    /** The restore with this ID, in any stage. */
     static Optional<RestoreSet> known(ClusterImage image, UUID id) {
         return BackupsImage.of(image)
                 .restore()
@@ -59,7 +59,7 @@ public final class RestoreDecisions {
         return List.of(new RestoreSet(request, DescribeBackups.Stage.RUNNING, List.of()));
     }
 
-    /** Changes a restore unless the restore has ended. */
+    /** Updates a restore unless it has ended. */
     private static List<ClusterRecord> update(ClusterImage image, UUID id, UnaryOperator<RestoreSet> change) {
         return known(image, id)
                 .filter(_ -> BackupsImage.of(image).isRunning(id))
@@ -84,7 +84,7 @@ public final class RestoreDecisions {
                         restore.skipped()));
     }
 
-    /** Keeps clients from the topics with some names. */
+    /** Blocks clients from the named topics. */
     static List<ClusterRecord> freeze(ClusterImage image, UUID id, Collection<String> names) {
         return update(image, id, restore -> {
             Set<String> replaced = new HashSet<>(restore.replaced());
@@ -93,7 +93,7 @@ public final class RestoreDecisions {
         });
     }
 
-    /** Deletes frozen topics, whose ends are given by topic ID. Nothing when one of the topics has changed since its records were found saved. */
+    /** Deletes frozen topics, given their end offsets by topic ID. Does nothing if any of them has changed since it was backed up. */
     static List<ClusterRecord> deleteReplaced(
             ClusterImage image,
             UUID id,
@@ -125,7 +125,7 @@ public final class RestoreDecisions {
         return List.copyOf(changes);
     }
 
-    /** Lets the partitions' leaders skip the gaps that those leaders have reported. */
+    /** Lets partition leaders skip the gaps that they reported. */
     static List<ClusterRecord> skip(ClusterImage image, UUID id, Collection<DescribeRestoredLogs.Log> logs) {
         return update(image, id, restore -> {
             List<SkippedOffsets> skipped = new ArrayList<>(restore.skipped());
@@ -136,10 +136,11 @@ public final class RestoreDecisions {
     }
 
     /**
-     * Nothing when a topic was deleted since it was found whole.
+     * Does nothing if a topic was deleted after it was found complete.
      *
-     * @param whole the topics' ids in this cluster
-     * @param hasSchedule whether a backup follows. The last backup lacks the restored topics, and would count as good for an interval
+     * @param whole the topics' IDs in this cluster
+     * @param hasSchedule whether to request a backup. The last one does not have the restored topics, but would count as good for an
+     *     interval
      */
     static List<ClusterRecord> finish(
             ClusterImage image,
@@ -161,7 +162,7 @@ public final class RestoreDecisions {
         return List.copyOf(changes);
     }
 
-    /** See {@link CancelRestore}. The notes stay, because the notes name the backups of replaced topics. */
+    /** See {@link CancelRestore}. The notes are kept, because they name the backups of the replaced topics. */
     public static List<ClusterRecord> cancel(ClusterImage image, UUID id) {
         RestoreSet restore = known(image, id).orElseThrow(() -> invalid("restore " + id + " does not exist"));
         return switch (restore.stage()) {
@@ -178,7 +179,7 @@ public final class RestoreDecisions {
         };
     }
 
-    /** The topics that a {@link ResumeRetention} changes, by name. */
+    /** The topics that a {@link ResumeRetention} affects, by name. */
     public static List<ClusterImage.Topic> paused(ClusterImage image, List<String> names) {
         names.stream().filter(name -> image.topic(name).isEmpty()).findFirst().ifPresent(name -> {
             throw invalid("topic '" + Printable.text(name)

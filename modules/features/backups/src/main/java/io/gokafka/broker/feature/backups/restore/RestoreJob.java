@@ -32,7 +32,7 @@ public final class RestoreJob {
     private static final System.Logger LOG = System.getLogger(RestoreJob.class.getName());
     private static final DescribeBackups.Progress UNKNOWN = Problem.NONE.at(0, 0);
 
-    /** The topics into which the state was imported, and what was left out. */
+    /** The topics whose state was imported, and notes on what was left out. */
     private record Imported(Map<UUID, UUID> topics, List<String> notes) {}
 
     private record Seen(UUID restore, DescribeBackups.Progress progress) {}
@@ -47,20 +47,20 @@ public final class RestoreJob {
     private @Nullable Imported imported;
     private long rounds;
 
-    /** Starts nothing. */
+    /** Creates the job without starting it. */
     public RestoreJob(BackupParts parts, BackupSchedule schedule) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.schedule = schedule;
     }
 
-    /** How far a restore was at the last look. */
+    /** A restore's progress as of the last pass. */
     public DescribeBackups.Progress progress(UUID restore) {
         Seen last = seen;
         return last != null && last.restore().equals(restore) ? last.progress() : UNKNOWN;
     }
 
-    /** Makes the steps that are possible now. Returns whether the next pass should come soon. */
+    /** Takes the steps that are possible now, and returns whether the next pass should follow soon. */
     public boolean pass() throws InterruptedException {
         Optional<RestoreBackup> running =
                 BackupsImage.of(cluster.image()).runningRestore().filter(_ -> cluster.leads());
@@ -100,7 +100,7 @@ public final class RestoreJob {
         return known;
     }
 
-    /** The hold of a restore that still runs stays for the next leader. */
+    /** If the restore is still running, its hold stays in place for the next leader. */
     private void endRun() throws InterruptedException {
         Run ended = run;
         run = null;
@@ -156,7 +156,7 @@ public final class RestoreJob {
         LOG.log(Level.INFO, "Restore of backup {0} complete", request.backup());
     }
 
-    /** What is not as it was; the records come first. */
+    /** How the result differs from the backup, starting with the records. */
     private List<String> notes(RestorePlan current, Imported state, Collection<DescribeRestoredLogs.Log> logs)
             throws InterruptedException {
         ClusterImage image = cluster.confirmedImage();

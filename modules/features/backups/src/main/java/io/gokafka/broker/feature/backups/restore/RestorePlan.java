@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** What a request restores of a point. Pure. A refusal is a {@link RequestException}. */
+/** The parts of a backup that a request restores. Pure. Rejections are {@link RequestException}s. */
 record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics) {
 
     static RestorePlan of(RestoreBackup request, Point point) {
@@ -71,7 +71,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
         }
     }
 
-    /** What a partial backup lacks of this restore. */
+    /** The omissions of a partial backup that affect this restore. */
     List<Point.Lack> lacks() {
         Predicate<String> isWanted = wantedBy(request);
         boolean needsState = isWhole() || hasGroups() || !request.skipsSchemas();
@@ -85,7 +85,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
                 + (lack.lastBackup().isEmpty() ? "" : " (last included in backup " + lack.lastBackup() + ")");
     }
 
-    /** Refuses a partial backup that lacks something of this restore, unless the request allows that. */
+    /** Rejects a partial backup whose omissions affect this restore, unless the request allows it. */
     void checkLacks() {
         List<Point.Lack> lacks = lacks();
         if (!lacks.isEmpty() && !request.skipsMissing()) {
@@ -118,7 +118,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
         return request.replicationFactor() > 0 ? request.replicationFactor() : topic.replicationFactor();
     }
 
-    /** How many replicas a partition gets with the present brokers. */
+    /** The replication factor that a topic gets with the current brokers. */
     int replicasOf(Point.Topic topic, ClusterImage image) {
         return Math.min(factorOf(topic), brokers(image));
     }
@@ -129,7 +129,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
                 .contains("compact");
     }
 
-    /** The request that creates a topic in a cluster. A cluster without a store keeps all records of a tiered topic on its disks. */
+    /** The request that creates a topic. A cluster without a store keeps all of a tiered topic's records on disk. */
     CreateTopic creation(Point.Topic topic, ClusterImage image, boolean hasStore) {
         Map<String, String> configs = configs(topic, image.brokerConfigs().cluster());
         if (!nameOf(topic).equals(topic.name())
@@ -146,7 +146,10 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
         return new CreateTopic(nameOf(topic), topic.logs().size(), factorOf(topic), new TreeMap<>(configs), false);
     }
 
-    /** Where this cluster's defaults differ, the topic gets the backup's values. Another cleanup policy would destroy the restored records. */
+    /**
+     * Where this cluster's defaults differ, the topic gets the backup's values, since a different cleanup policy could destroy the restored
+     * records.
+     */
     private Map<String, String> configs(Point.Topic topic, Map<String, String> defaultsHere) {
         Map<String, String> defaults = new HashMap<>(isWhole() ? point.settings() : Map.of());
         defaults.putAll(defaultsHere);
@@ -167,7 +170,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
         return values;
     }
 
-    /** About what one replica of each partition of a topic takes on the disks, with the settings of the new topic. */
+    /** An estimate of the disk space for one replica of each of a topic's partitions, under the new topic's settings. */
     static long diskBytes(Point.Topic topic, Map<String, String> configs, long now) {
         TopicConfig config = DynamicSettings.USUAL_TOPIC.with(configs);
         TopicConfig.Retention local = config.tiering().local();
@@ -181,7 +184,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
                 .sum();
     }
 
-    /** An object that a backup has uploaded tells no time, so its records count as recent, unless the object is the copy of a tiered object. */
+    /** Objects that a backup uploaded carry no timestamp, so their records count as recent, unless they are copies of tiered objects. */
     private static long localBytes(Point.Log log, TopicConfig.Retention local, long now) {
         long tieredEnd = log.tiered().isEmpty() ? 0 : log.tiered().getLast().end();
         long recent = 0;
@@ -190,7 +193,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
             boolean isCopy = entry.newestTime() == Long.MAX_VALUE && entry.end() <= tieredEnd;
             boolean isRecent =
                     local.maxAgeMillis() < 0 || (!isCopy && entry.newestTime() >= now - local.maxAgeMillis());
-            // A list with a recent record may have gigabytes of old records.
+            // A list with one recent record may also cover gigabytes of old ones.
             recent += isRecent && (followsRecent || !entry.isList()) ? entry.bytes() : 0;
             followsRecent = isRecent;
         }
@@ -211,7 +214,7 @@ record RestorePlan(RestoreBackup request, Point point, List<Point.Topic> topics)
                 image.brokers().stream().filter(broker -> !broker.draining()).count();
     }
 
-    /** The topics of the restore that a cluster has, by their ids in the backup. */
+    /** The restored topics that exist in the cluster, by their IDs in the backup. */
     Map<UUID, UUID> createdIn(ClusterImage image) {
         Map<UUID, UUID> created = new HashMap<>();
         image.copies()

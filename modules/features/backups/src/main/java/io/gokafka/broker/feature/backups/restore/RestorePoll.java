@@ -17,14 +17,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 
 /**
- * What the leaders' answers say of a restore.
+ * A restore's progress, according to the partition leaders.
  *
- * @param isWhole whether the leader of every partition has confirmed its records
+ * @param isWhole whether every partition's leader has confirmed its records
  */
 record RestorePoll(boolean isWhole, long bytes, Problem problem) {
     private static final System.Logger LOG = System.getLogger(RestorePoll.class.getName());
 
-    /** {@code created} has the ids of all topics here, by their ids in the backup. */
+    /** {@code created} maps each topic's ID in the backup to its ID here. */
     static RestorePoll of(
             RestorePlan plan, Map<UUID, UUID> created, Map<PartitionKey, DescribeRestoredLogs.Log> answers) {
         boolean isWhole = true;
@@ -52,7 +52,7 @@ record RestorePoll(boolean isWhole, long bytes, Problem problem) {
         return new RestorePoll(isWhole, bytes, worst);
     }
 
-    /** A broker that does not answer leaves its partitions unknown. */
+    /** The partitions of an unresponsive broker remain unknown. */
     static Map<PartitionKey, DescribeRestoredLogs.Log> askLeaders(ClusterCaller cluster, UUID restore)
             throws InterruptedException {
         Map<PartitionKey, DescribeRestoredLogs.Log> logs = new ConcurrentHashMap<>();
@@ -80,7 +80,7 @@ record RestorePoll(boolean isWhole, long bytes, Problem problem) {
         return logs;
     }
 
-    /** An entry may list gigabytes of objects, so a part of the entry counts too. */
+    /** An entry may list gigabytes of objects, so partial progress within it counts. */
     private static long bytesBelow(long offset, LogObject entry) {
         return offset >= entry.end()
                 ? entry.bytes()

@@ -56,7 +56,7 @@ record ReturningAcls(List<Acl> restored, List<Acl> skipped, List<Acl> added) {
                 : (verb.equals("allow") ? ", use kafka-acls.sh: " : ", use the console: ") + acl;
     }
 
-    /** Kafka's tools can store ACLs that the command refuses as slips, or reads as a prefix. */
+    /** Kafka's tools can store ACLs that the command would reject as typos, or read as a prefix. */
     private static boolean hasFlags(Acl acl) {
         return (acl.operation() == Operation.ALL || acl.type().operations().contains(acl.operation()))
                 && Acl.allow(Acl.ANY, acl.operation(), acl.type(), acl.pattern())
@@ -73,7 +73,7 @@ record ReturningAcls(List<Acl> restored, List<Acl> skipped, List<Acl> added) {
                 + (acl.host().equals(Acl.ANY) ? "" : " --host " + quoted(acl.host()));
     }
 
-    /** For a POSIX shell. */
+    /** Quotes a word for a POSIX shell. */
     private static String quoted(String word) {
         return word.matches("[\\w.:/@=,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }

@@ -26,18 +26,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The consumer groups whose members read the names that a restore replaces. The import removes the members of a classic group, and the
- * coordinator revokes the partitions of other members. A member still fetches at its old position until its next heartbeat, so the topics are served
- * only when the members have given up those positions.
+ * The consumer groups that are reading the topics that a restore replaces. The import removes the members of classic groups, and the
+ * coordinator revokes the partitions of other members. A member keeps fetching from its old position until its next heartbeat, so the
+ * topics are served only after the members have dropped those positions.
  *
- * <p>Threading: for one restore; safe for use by several threads; blocks. Errors: {@link RequestException}.
+ * <p>Threading: used for one restore; thread-safe; blocks. Throws {@link RequestException}.
  */
 final class RunningGroups {
-    /** Several of the clients' default heartbeats. A member may also have stopped for good. */
+    /** Several default heartbeat intervals. The wait is bounded because a member may have stopped for good. */
     private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(20);
 
     private record Running(GroupType type, int members, Set<String> topics) {
-        /** The members of a classic group assign the restored topics themselves, as soon as they have joined again. */
+        /** The members of a classic group assign the restored topics themselves as soon as they rejoin. */
         boolean hasGivenUp(List<DescribeGroup.Member> now) {
             return now.size() >= members
                     && (type == GroupType.CLASSIC
@@ -58,7 +58,7 @@ final class RunningGroups {
         this.plan = plan;
     }
 
-    /** Call before the topics are deleted. A member that subscribes by a pattern shows its topics only while it holds their partitions. */
+    /** Call before the topics are deleted, because a pattern subscriber shows its topics only while it holds their partitions. */
     void findEarly() throws InterruptedException {
         if (plan.hasGroups() && !hasLooked) {
             var _ = find();
@@ -66,7 +66,7 @@ final class RunningGroups {
         }
     }
 
-    /** Asks all brokers. A group stays in the result when an earlier attempt has removed its members. */
+    /** Queries all brokers. A group stays in the result even if an earlier attempt removed its members. */
     Set<String> find() throws InterruptedException {
         Set<String> names = plan.topics().stream().map(Point.Topic::name).collect(Collectors.toSet());
         for (BrokerInfo broker : cluster.kernel().directory().brokers().stream()
@@ -90,7 +90,7 @@ final class RunningGroups {
         return groups.keySet();
     }
 
-    /** A running group without an offset of a topic in the backup has begun to read later, and so continues with the new records. */
+    /** A running group with no offset for a topic in the backup started reading it later, so it continues with the new records. */
     GroupOffsets completed(String group, GroupOffsets stored, ImportTerms terms, Notes notes) {
         Set<String> read =
                 Optional.ofNullable(groups.get(group)).map(Running::topics).orElse(Set.of());
@@ -115,7 +115,7 @@ final class RunningGroups {
         return new GroupOffsets(offsets, stored.copied());
     }
 
-    /** The import has ended. */
+    /** Call once the import has finished. */
     void beginWait() {
         deadline = System.nanoTime() + REJOIN_TIMEOUT.toNanos();
     }

@@ -7,7 +7,10 @@ import io.gokafka.broker.feature.backups.store.Holds;
 import io.gokafka.broker.feature.backups.store.Uploaded;
 import java.lang.System.Logger.Level;
 
-/** The {@link Holds hold} of one restore. A key that may only read still restores, so a refusal is only logged. For one thread; blocks. */
+/**
+ * The {@link Holds hold} of one restore. A restore must work with read-only credentials, so a rejected write is only logged. Not
+ * thread-safe; blocks.
+ */
 final class SourceHold {
     private static final System.Logger LOG = System.getLogger(SourceHold.class.getName());
 
@@ -20,7 +23,7 @@ final class SourceHold {
         this.request = request;
     }
 
-    /** Writes the hold when that is due. */
+    /** Renews the hold if it is due. */
     void renew() throws InterruptedException {
         if (System.nanoTime() - nextRenewal < 0) {
             return;

@@ -35,9 +35,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * Adds a point's state to the cluster. Nothing that the cluster has is deleted, and only a quota is replaced.
+ * Imports a backup's state into the cluster. It deletes nothing, and overwrites only quotas.
  *
- * <p>For one thread and one use, on the metadata's leader. Errors: {@link RequestException}; {@code INVALID_REQUEST} when an operator has to act.
+ * <p>Not thread-safe; single use, on the metadata leader. Throws {@link RequestException}, with {@code INVALID_REQUEST} if an operator must
+ * act.
  */
 final class StateImport {
     private static final System.Logger LOG = System.getLogger(StateImport.class.getName());
@@ -56,7 +57,7 @@ final class StateImport {
     /** The groups with positions in the restored topics. */
     private final Set<String> readers = ConcurrentHashMap.newKeySet();
 
-    /** The registry deletes only marked versions. Without marks, the backup's softly deleted versions would come back live. */
+    /** The registry deletes only marked versions. Without marks, the backup's soft-deleted versions would come back live. */
     private record MemoryMarks(Set<String> all) implements Marks {
         @Override
         public void change(Collection<String> added, Collection<String> removed) {
@@ -74,17 +75,17 @@ final class StateImport {
         this.importer = "restore of backup " + plan.request().backup();
     }
 
-    /** Changes nothing, and throws what {@link #run} would throw. Returns how many groups would get positions. */
+    /** A dry run, which throws whatever {@link #run} would. Returns the number of groups that would get positions. */
     int check() throws InterruptedException {
         importAll(terms(plan.topics().stream().collect(Collectors.toMap(Point.Topic::id, Point.Topic::id)), 0, true));
         return readers.size();
     }
 
     /**
-     * Imports the state, and notes what stays different.
+     * Imports the state, and notes what still differs.
      *
-     * @param created the ids of all topics here, by their ids in the backup
-     * @param round rises with each call
+     * @param created maps each topic's ID in the backup to its ID here
+     * @param round increases with each call
      */
     void run(Map<UUID, UUID> created, long round) throws InterruptedException {
         importAll(terms(created, round, false));
@@ -114,7 +115,9 @@ final class StateImport {
                 isDryRun);
     }
 
-    /** The positions come before the ACLs and users. Running applications could otherwise log in, and join their groups without positions. */
+    /**
+     * Positions are imported before ACLs and users. Otherwise running applications could log in and join their groups without positions.
+     */
     private void importAll(ImportTerms terms) throws InterruptedException {
         for (PortableState<?> state : states.all()) {
             if (state.layout() instanceof StateLayout.Positions) {
@@ -190,7 +193,7 @@ final class StateImport {
         }
     }
 
-    /** In its own cluster, a group keeps the settings that it has now. A queue that was deleted has none, and gets those of the backup. */
+    /** In its own cluster, a group keeps its current settings. A deleted queue has none, so it gets the backup's. */
     private boolean keepsSettings(String group) {
         return isOwnBackup() && cluster.image().groupConfigs().containsKey(group);
     }
@@ -216,14 +219,14 @@ final class StateImport {
                         .forEach(finding -> notes.add("Quotas reset to their backed-up limits", finding.item()));
             }
             state.importFrom(PortableState.WHOLE, state.type().cast(wanted.get()), terms).findings().stream()
-                    // The registry takes the ids of an own backup for those of another registry.
+                    // The registry mistakes the IDs in the cluster's own backup for another registry's.
                     .filter(finding -> finding.kind() != Finding.Kind.NOTE
                             || !(stored instanceof RegistryContent && isOwnBackup()))
                     .forEach(finding -> judge(state, finding));
         }
     }
 
-    /** The notes are stored before the ACLs. A new leader that repeats the import would find no difference any more. */
+    /** The notes are stored before the ACLs, because a new leader that repeats the import would find no difference to report. */
     private AclRules wantedAcls(AclRules stored, ImportTerms terms) throws InterruptedException {
         SecurityImage here = cluster.image().security();
         ReturningAcls acls = ReturningAcls.of(stored.all().acls(), here, isOwnHistory());
@@ -253,7 +256,9 @@ final class StateImport {
         return shown;
     }
 
-    /** Single topics of another cluster need all its schemas, or their records' ids would mean other schemas here. */
+    /**
+     * Restoring even a single topic from another cluster needs all of its schemas, or the records' IDs would refer to other schemas here.
+     */
     private Optional<RegistryContent> wantedSchemas(RegistryContent stored) throws InterruptedException {
         if (stored.lastId() == 0) {
             return Optional.empty();
@@ -326,7 +331,7 @@ final class StateImport {
         }
     }
 
-    /** The findings are worded for links. */
+    /** Rewords a finding, since findings are phrased for links. */
     private void note(Finding finding) {
         String text = finding.text().replaceAll(",? without --overwrite", "").replace("the source", "the backup");
         if (finding.item().isEmpty()) {

@@ -1,12 +1,14 @@
 /**
- * Restores backups. A restore writes only its hold into the store. Each step can be made again, so any broker goes on where another broker has stopped.
+ * Restores backups. A restore writes nothing to the store except its hold. Every step is idempotent, so any broker can continue where
+ * another stopped.
  *
  * <ol>
- *   <li>{@code RestoreChecks} refuses what is bound to fail, before anything is changed.
- *   <li>The metadata's leader creates the topics as copies, and imports the state ({@link io.gokafka.broker.feature.backups.restore.RestoreJob}).
- *   <li>The leader of each partition appends the records at their offsets, and aborts the open transactions ({@link
+ *   <li>{@code RestoreChecks} rejects a restore that is bound to fail, before anything changes.
+ *   <li>The metadata leader creates the topics as mirror topics and imports the state ({@link
+ *       io.gokafka.broker.feature.backups.restore.RestoreJob}).
+ *   <li>Each partition leader appends the records at their original offsets and aborts open transactions ({@link
  *       io.gokafka.broker.feature.backups.restore.LogRestores}).
- *   <li>One change of the metadata ends the restore. Clients can use no topic before, and all topics after.
+ *   <li>A single metadata change completes the restore, and makes all of its topics available to clients at once.
  * </ol>
  */
 @NullMarked

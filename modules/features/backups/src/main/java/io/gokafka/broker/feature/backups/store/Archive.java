@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The backups in one object store.
  *
- * <p>Threading: safe for use by several threads; the methods block. Errors: {@link ObjectStoreException}, which names a missing or damaged object.
+ * <p>Threading: thread-safe; the methods block. They throw {@link ObjectStoreException}, which names any missing or damaged object.
  */
 public final class Archive implements AutoCloseable {
-    /** Stands for the newest backup. */
+    /** An alias for the newest backup. */
     public static final String LATEST = "latest";
 
     private static final String POINTS = "points/";
@@ -32,17 +32,17 @@ public final class Archive implements AutoCloseable {
     private static final String TOPICS = "topics";
     private static final String DAMAGED = "damaged";
 
-    /** Damage on the way passes, and damage in the store stays. */
+    /** Rereading tells corruption in transit from corruption in the store. */
     private static final int READS = 3;
 
     private final ObjectStore store;
     private final String url;
     private final Limits limits;
 
-    /** The point that was read last. Restores and verifications ask for one point again and again. */
+    /** Caches the last manifest read, because restores and verifications request the same one repeatedly. */
     private volatile SoftReference<@Nullable Point> lastRead = new SoftReference<>(null);
 
-    /** Takes an open store over. */
+    /** Takes ownership of an open store. */
     public Archive(ObjectStore store, String url, Limits limits) {
         this.store = store;
         this.url = url;
@@ -54,7 +54,7 @@ public final class Archive implements AutoCloseable {
         return url;
     }
 
-    /** The objects, for tiered storage. */
+    /** The underlying store, for tiered storage. */
     public ObjectStore objects() {
         return store;
     }
@@ -73,7 +73,7 @@ public final class Archive implements AutoCloseable {
         return ids.stream().sorted().toList();
     }
 
-    /** The backup with an id or a number, or the {@link #LATEST}. Throws {@code UNKNOWN_BACKUP}. */
+    /** Looks up a backup by ID, by number or as {@link #LATEST}. Throws {@code UNKNOWN_BACKUP}. */
     public BackupId find(String name) throws InterruptedException {
         List<BackupId> ids = ids();
         return ids.reversed().stream()
@@ -105,20 +105,20 @@ public final class Archive implements AutoCloseable {
         });
     }
 
-    /** Finds and reads a point, and remembers the point for {@link #remembered}. */
+    /** Finds and reads a manifest, and caches it for {@link #remembered}. */
     public Point load(String name) throws InterruptedException {
         Point point = Uploaded.isMeant(name) ? new Uploaded(this).load(name) : point(find(name));
         lastRead = new SoftReference<>(point);
         return point;
     }
 
-    /** As {@link #load}, without a read when the last point had this id. */
+    /** Like {@link #load}, but returns the cached manifest if it has this ID. */
     public Point remembered(String id) throws InterruptedException {
         Point last = lastRead.get();
         return last != null && last.summary().id().equals(id) ? last : load(id);
     }
 
-    /** Completes a backup. Returns false when another backup has the id. */
+    /** Completes a backup by writing its manifest. Returns false if another backup has the same ID. */
     public boolean write(Point point) throws InterruptedException {
         ByteBuffer content = PointCodec.encode(point);
         if (content.remaining() >= limits.maxPointBytes()) {
@@ -128,12 +128,12 @@ public final class Archive implements AutoCloseable {
         return store.putIfAbsent(POINTS + point.summary().id(), content);
     }
 
-    /** Deletes a backup's point, and leaves its objects. */
+    /** Deletes a backup's manifest, but not its objects. */
     public void delete(BackupId id) throws InterruptedException {
         store.delete(POINTS + id);
     }
 
-    /** The names and settings of the tiered topics, as a point without records; empty when that object is missing or damaged. */
+    /** The names and settings of the tiered topics, as a manifest without records; empty if it is missing or damaged. */
     Optional<Point> tieredTopics() throws InterruptedException {
         return find(TOPICS, limits.maxPointBytes(), PointCodec::decode);
     }
@@ -153,7 +153,7 @@ public final class Archive implements AutoCloseable {
         store.put(DAMAGED, LogCodec.encodeLoose(objects));
     }
 
-    /** Replaces the note of the running backup. */
+    /** Replaces the running backup's checkpoint. */
     public void note(Unfinished uploads) throws InterruptedException {
         store.put(UNFINISHED, uploads.encode());
     }
@@ -163,12 +163,12 @@ public final class Archive implements AutoCloseable {
         store.put(object.key(), content);
     }
 
-    /** Downloads an object, and compares its checksum. */
+    /** Downloads an object and verifies its checksum. */
     public RecordBatches batches(LogObject object) throws InterruptedException {
         return read(object.key(), object.size() + 1, content -> LogContent.batches(object, content));
     }
 
-    /** As {@link #batches}; empty when the store has confirmed that the object is missing, or the object is damaged. */
+    /** Like {@link #batches}, but empty if the object is damaged or the store confirms that it is missing. */
     public Optional<RecordBatches> findBatches(LogObject object) throws InterruptedException {
         return find(object.key(), object.size() + 1, content -> LogContent.batches(object, content));
     }
@@ -178,17 +178,17 @@ public final class Archive implements AutoCloseable {
         return find(list.key(), list.size() + 1, content -> LogContent.entries(list, content));
     }
 
-    /** The lists of the logs. */
+    /** Reads and writes the object lists of logs. */
     public ObjectTree tree() {
         return new ObjectTree(this);
     }
 
-    /** What the last interrupted backup has noted; empty when that note is missing or damaged. */
+    /** The checkpoint of the last interrupted backup; empty if it is missing or damaged. */
     public Optional<Unfinished> unfinished() throws InterruptedException {
         return find(UNFINISHED, limits.maxPointBytes(), Unfinished::decode);
     }
 
-    /** The id in the key of a backup's object or a tiered object. */
+    /** The ID in the key of a backup object or tiered object. */
     public static Optional<Long> idOf(String key) {
         return LogObject.Name.of(key)
                 .map(LogObject.Name::id)
@@ -200,7 +200,7 @@ public final class Archive implements AutoCloseable {
         return store.read(object.key(), 0, 1).isPresent();
     }
 
-    /** Deletes some of the objects of logs, and returns how many. */
+    /** Deletes up to {@code max} unused log objects, and returns how many it deleted. */
     public int deleteObjects(Predicate<LogObject.Name> isUnused, int max) throws InterruptedException {
         List<String> keys = new ArrayList<>();
         store.list(LogObject.PREFIX, object -> {
@@ -233,7 +233,7 @@ public final class Archive implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** The failure for an object that is "missing" or "damaged". */
+    /** The exception for an object that is "missing" or "damaged". */
     public ObjectStoreException lacks(String key, String how) {
         return ObjectStoreException.refused("object " + key + " in " + url + " is " + how
                 + ": replace it with an intact copy, or use another backup");

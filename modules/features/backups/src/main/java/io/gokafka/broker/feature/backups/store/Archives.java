@@ -13,12 +13,12 @@ import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The object stores that a broker has open, and the memory for their objects. Safe for use by several threads. */
+/** The object stores that a broker has open, and the memory budget for their transfers. Thread-safe. */
 public final class Archives implements AutoCloseable {
     private static final int MAX_OTHERS = 8;
     private static final int MAX_URL = 1_000;
 
-    /** Blocking work with a store. */
+    /** A blocking operation on a store. */
     public interface Work<T> {
         /** Throws {@link ObjectStoreException} when the store fails. */
         T run() throws InterruptedException;
@@ -31,10 +31,10 @@ public final class Archives implements AutoCloseable {
     private final MemoryBudget memory;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** By URL; the store that was used last comes last. */
+    /** Keyed by URL, in least recently used order. */
     private final Map<String, Archive> open = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Opens nothing. {@code ownUrl} is empty for a broker without a store. */
+    /** Opens no store yet. {@code ownUrl} is empty if the broker has none. */
     public Archives(ObjectStores plugins, String ownUrl, Limits limits) {
         this.plugins = plugins;
         this.ownUrl = ownUrl;
@@ -43,7 +43,9 @@ public final class Archives implements AutoCloseable {
         this.memory = MemoryAccount.HEAP.pooled("backups", limits.transferBytes());
     }
 
-    /** A store's URL in the form in which URLs are compared. Throws {@link IllegalArgumentException}, which does not quote the text. */
+    /**
+     * Normalizes a store URL for comparison. Throws {@link IllegalArgumentException} without quoting the URL, which may contain a secret.
+     */
     public static String normalized(String url) {
         try {
             URI location = new URI(url.strip());
@@ -58,7 +60,7 @@ public final class Archives implements AutoCloseable {
                         + (path.isEmpty() && location.getRawAuthority() == null ? "/" : path);
             }
         } catch (URISyntaxException _) {
-            // Refused below.
+            // Rejected below.
         }
         throw new IllegalArgumentException(
                 "an object store URL must be s3://BUCKET/PREFIX or file:///DIRECTORY, with no spaces, credentials or query string");
@@ -74,7 +76,7 @@ public final class Archives implements AutoCloseable {
         return limits;
     }
 
-    /** Opens the own store, if there is one, so that a wrong setting stops the broker's start. Throws {@link ConfigException}. */
+    /** Opens the broker's own store, if any, so that a bad setting fails startup. Throws {@link ConfigException}. */
     public void openOwn() {
         if (!ownUrl.isEmpty()) {
             open.put(ownUrl, new Archive(plugins.open(URI.create(ownUrl)), ownUrl, limits));
@@ -86,7 +88,7 @@ public final class Archives implements AutoCloseable {
         return of("");
     }
 
-    /** The store with a normalized URL, or the own store for an empty URL. Throws {@link ObjectStoreException}. */
+    /** The store at a normalized URL, or the broker's own if the URL is empty. Throws {@link ObjectStoreException}. */
     public Archive of(String url) throws InterruptedException {
         String wanted = url.isEmpty() ? ownUrl : url;
         if (wanted.isEmpty()) {
@@ -112,11 +114,11 @@ public final class Archives implements AutoCloseable {
         }
     }
 
-    /** Waits for memory, and makes a transfer. A transfer that needs all memory or more runs alone. */
+    /** Waits for memory and runs a transfer. One that needs the whole budget or more runs alone. */
     public <T> T transfer(long bytes, Work<T> transfer) throws InterruptedException {
         int taken = Math.clamp(bytes, 0, limits.transferBytes());
         transfers.acquire(taken);
-        // A transfer has no deadline for its turn. The other readers get less while the transfer runs.
+        // A transfer waits for its turn without a timeout. Other readers get less memory while it runs.
         try (var _ = memory.reserveAnyway(bytes)) {
             return transfer.run();
         } finally {

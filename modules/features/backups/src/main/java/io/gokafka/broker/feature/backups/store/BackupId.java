@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names a backup, as {@code 42-20261230T045000Z}. The number orders the backups, also when a clock has jumped.
+ * Identifies a backup, for example {@code 42-20261230T045000Z}. The number orders backups even if the clock has jumped.
  *
  * @param time in whole seconds
  */
@@ -23,13 +23,13 @@ public record BackupId(long number, Instant time) implements Comparable<BackupId
     private static final Comparator<BackupId> ORDER =
             Comparator.comparingLong(BackupId::number).thenComparing(BackupId::time);
 
-    /** The id of the backup after some backups, which are in ascending order. */
+    /** The ID that follows the given ones, which must be in ascending order. */
     public static BackupId after(List<BackupId> earlier, long millis) {
         return new BackupId(
                 earlier.isEmpty() ? 1 : earlier.getLast().number() + 1, Instant.ofEpochSecond(millis / 1000));
     }
 
-    /** Empty when the text is no id. */
+    /** Empty if the text is not a backup ID. */
     static Optional<BackupId> parse(String text) {
         Matcher parts = TEXT.matcher(text);
         try {

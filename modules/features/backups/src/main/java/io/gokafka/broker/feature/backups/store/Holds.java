@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Keeps the owner of a store from deleting a backup that another cluster restores. A hold is the object {@code holds/BACKUP/RESTORE-ID}, which has
- * the time of its expiry. So a lost cluster holds no backup for ever.
+ * Stops a store's owner from deleting a backup that another cluster is restoring. A hold is the object {@code holds/BACKUP/RESTORE-ID},
+ * which contains its expiry time, so a lost cluster cannot hold a backup forever.
  *
- * <p>Threading: safe for use by several threads; the methods block. Errors: {@link ObjectStoreException}.
+ * <p>Threading: thread-safe; the methods block and throw {@link ObjectStoreException}.
  */
 public record Holds(ObjectStore store) {
-    /** How often a restore writes its hold. */
+    /** How often a restore renews its hold. */
     public static final Duration RENEWAL = Duration.ofMinutes(10);
 
-    /** Outlasts a night with stopped brokers, and a difference between the clusters' clocks. */
+    /** Long enough for brokers that are stopped overnight, and for clock skew between the clusters. */
     static final Duration LIFETIME = Duration.ofDays(1);
 
     private static final String PREFIX = "holds/";
@@ -31,12 +31,12 @@ public record Holds(ObjectStore store) {
         store.put(PREFIX + backup + "/" + restore, StandardCharsets.UTF_8.encode(now.plus(LIFETIME) + "\n"));
     }
 
-    /** Ends a hold. */
+    /** Releases a hold. */
     public void release(String backup, UUID restore) throws InterruptedException {
         store.delete(PREFIX + backup + "/" + restore);
     }
 
-    /** Whether a backup must stay. Deletes the backup's expired holds. For the store's owner. */
+    /** Whether a backup must be kept. Also deletes its expired holds. Only the store's owner calls this. */
     public boolean isHeld(BackupId backup, Instant now) throws InterruptedException {
         List<String> keys = new ArrayList<>();
         store.list(PREFIX + backup + "/", hold -> keys.add(hold.key()));
@@ -57,7 +57,7 @@ public record Holds(ObjectStore store) {
                             StandardCharsets.UTF_8.decode(content).toString().strip())
                     .isBefore(now);
         } catch (DateTimeParseException _) {
-            return false; // a damaged read proves no expiry
+            return false; // a corrupt read does not prove that the hold has expired
         }
     }
 }

@@ -6,17 +6,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/**
- * A Bloom filter of objects' ids, whose memory does not grow with the store. The filter may take an id for added, and each filter errs on other
- * ids. For one thread at a time.
- */
+/** A Bloom filter of object IDs, whose size does not grow with the store. Each instance has different false positives. Not thread-safe. */
 final class IdFilter {
-    /** With three million ids, one answer in 500 is wrong. */
+    /** With three million IDs, the false positive rate is 1 in 500. */
     private static final int BITS = 1 << 26;
 
     private static final int HASHES = 3;
 
-    /** So many ids are kept as they are. A small store then needs none of the 8 MiB of bits. */
+    /** Up to this many IDs are stored exactly, so a small store does not need the 8 MiB bit set. */
     private static final int MAX_EXACT = 10_000;
 
     private final Set<Long> exact = new HashSet<>();

@@ -1,13 +1,13 @@
 package io.gokafka.broker.feature.backups.store;
 
 /**
- * What backups may take of a broker's heap.
+ * Limits on the heap that backups use.
  *
- * @param transfers how many partitions are uploaded or verified at once
- * @param transferBytes the memory for the objects of logs
+ * @param transfers the number of partitions uploaded or verified concurrently
+ * @param transferBytes the memory budget for log objects
  */
 public record Limits(int transfers, int transferBytes, int maxPointBytes) {
-    /** How many calls without records run side by side. */
+    /** The concurrency for calls that transfer no records. */
     public static final int SMALL_CALLS = 8;
 
     /** The limits for a heap of this many bytes. */

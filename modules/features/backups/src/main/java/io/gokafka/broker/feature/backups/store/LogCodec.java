@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** The bytes of a log's entries in format 3, in a point and in a list. Later versions must go on reading these bytes. */
+/** Encodes a log's entries in format 3, for manifests and lists. Later releases must remain able to read these bytes. */
 final class LogCodec {
     private static final int OWN = 0;
     private static final int TIERED = 1;
@@ -22,7 +22,7 @@ final class LogCodec {
 
     private LogCodec() {}
 
-    /** An object with entries of any partitions. */
+    /** Encodes a set of entries from any partitions. */
     static ByteBuffer encodeLoose(Set<LogObject> entries) {
         ByteWriter out = new ByteWriter().number(entries.size());
         entries.forEach(each -> write(

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 
 /** Builds and parses the bytes of a {@link LogObject}. For one thread. */
 public final class LogContent {
-    /** With its header, the largest usual object fills two regions of the heap. */
+    /** Including its header, the largest regular object fills two heap regions. */
     public static final int MAX_BATCH_BYTES = (8 << 20) - 1024;
 
     private static final int MAGIC = 0x474b_4c4f; // GKLO
@@ -26,7 +26,7 @@ public final class LogContent {
 
     private ByteBuffer bytes = ByteBuffer.allocate(FIRST_CAPACITY);
 
-    /** Begins an object. */
+    /** Starts an object. */
     public LogContent(PartitionKey partition, long from) {
         bytes.put(header(partition, from));
     }
@@ -53,7 +53,7 @@ public final class LogContent {
         bytes.put(batch.buffer().duplicate());
     }
 
-    /** The object. */
+    /** The object's bytes. */
     public ByteBuffer content() {
         return bytes.slice(0, bytes.position());
     }
@@ -65,7 +65,7 @@ public final class LogContent {
         return (int) crc.getValue();
     }
 
-    /** The batches of an object; empty when the size, the checksum or the header differs from the upload. */
+    /** The batches in an object; empty if its size, checksum or header differs from what was uploaded. */
     static Optional<RecordBatches> batches(LogObject object, ByteBuffer content) {
         if (!isIntact(object, content)) {
             return Optional.empty();
@@ -79,7 +79,7 @@ public final class LogContent {
                 : Optional.empty();
     }
 
-    /** An entry that was made from a key has no checksum, but its id is a hash of the checksum. */
+    /** An entry derived from a key has no checksum, but its ID is a hash of the checksum. */
     private static boolean isIntact(LogObject object, ByteBuffer content) {
         int checksum = checksum(content);
         TierLog log = new TierLog(object.partition().topic(), object.partition().partition());
@@ -101,7 +101,7 @@ public final class LogContent {
         return PointCodec.sections(LIST_MAGIC, List.of(out.toBytes()));
     }
 
-    /** The entries of a list, or of an index of tiered storage; empty when the bytes differ from the upload. */
+    /** The entries of a list or a tiered storage index; empty if the bytes differ from what was uploaded. */
     static Optional<List<LogObject>> entries(LogObject list, ByteBuffer content) {
         if (!isIntact(list, content)) {
             return Optional.empty();
@@ -113,8 +113,8 @@ public final class LogContent {
         byte[] bytes = new byte[content.remaining()];
         content.duplicate().get(bytes);
         ByteReader in = new ByteReader(bytes);
-        var _ = in.number(); // the format
-        var _ = in.bytes(); // the place
+        var _ = in.number(); // format version
+        var _ = in.bytes(); // location
         return Optional.of(TierCodec.readObjects(in).stream()
                 .map(each -> LogObject.of(list.partition(), each))
                 .toList());

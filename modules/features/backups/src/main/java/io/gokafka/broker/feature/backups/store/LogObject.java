@@ -12,15 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An object with the batches of a range of offsets, or a list of such objects. A list may have further lists.
+ * An object that holds the batches of an offset range, or a list of such objects. Lists can be nested.
  *
- * @param term of the metadata, in which the object's backup was made
+ * @param term the metadata term in which the object was uploaded
  * @param id random
  * @param checksum the CRC-32C of the whole object
- * @param fingerprint of the batch before {@code end}; see {@link io.gokafka.broker.partition.LogPin#continues}. In the tiered part of a log, a
- *     number that names the tiered object
- * @param tiered present for an object of tiered storage, which the backup only lists
- * @param listing present for a list that a backup has written
+ * @param fingerprint identifies the batch before {@code end}; see {@link io.gokafka.broker.partition.LogPin#continues}. In the tiered part
+ *     of a log, it identifies the tiered object
+ * @param tiered present for a tiered storage object, which the backup only references
+ * @param listing present for a list that a backup wrote
  */
 public record LogObject(
         PartitionKey partition,
@@ -33,7 +33,7 @@ public record LogObject(
         long fingerprint,
         Optional<TieredObject> tiered,
         Optional<Listing> listing) {
-    /** What lies below a list. The fields are those of {@link LogObject}'s methods. */
+    /** Summarizes what a list covers. See the {@link LogObject} methods of the same names. */
     public record Listing(int level, long count, long bytes, long newestTime, long digest) {}
 
     static final String PREFIX = "logs/";
@@ -61,9 +61,9 @@ public record LogObject(
                 Optional.empty());
     }
 
-    /** What a key tells of its object. */
+    /** The parts of an object's key. */
     public record Name(long term, long id) {
-        /** Empty for a key that no backup has made. */
+        /** Empty if the key is not that of a backup object. */
         static Optional<Name> of(String key) {
             Matcher parts = KEY.matcher(key);
             return parts.matches()
@@ -100,7 +100,7 @@ public record LogObject(
         return level() > 0;
     }
 
-    /** 0 for an object with batches. A list is one level above its first entry. */
+    /** 0 for a data object. A list is one level above its first entry. */
     int level() {
         return listing.map(Listing::level).orElseGet(() -> index().isPresent() ? 1 : 0);
     }
@@ -109,25 +109,25 @@ public record LogObject(
         return tiered.filter(TieredObject::isIndex);
     }
 
-    /** How many objects with batches the range has. */
+    /** The number of data objects in the range. */
     public long count() {
         return listing.map(Listing::count)
                 .orElseGet(() -> (long) index().map(TieredObject::objects).orElse(1));
     }
 
-    /** The size of the range's objects with batches. */
+    /** The total size of the data objects in the range. */
     public long bytes() {
         return listing.map(Listing::bytes)
                 .orElseGet(() -> index().map(TieredObject::bytes).orElse((long) size));
     }
 
-    /** The highest timestamp in the range, in milliseconds since 1970; {@link Long#MAX_VALUE} when that time is unknown. */
+    /** The highest timestamp in the range, in epoch milliseconds, or {@link Long#MAX_VALUE} if unknown. */
     public long newestTime() {
         return listing.map(Listing::newestTime)
                 .orElseGet(() -> tiered.map(TieredObject::maxTimestamp).orElse(Long.MAX_VALUE));
     }
 
-    /** The sum of the fingerprints in the range. The sum shows without a download whether a list has some entries. */
+    /** The sum of the fingerprints in the range, which shows without a download whether a list has certain entries. */
     public long digest() {
         return listing.map(Listing::digest).orElse(fingerprint);
     }

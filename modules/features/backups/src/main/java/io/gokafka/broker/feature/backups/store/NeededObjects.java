@@ -16,10 +16,10 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * The objects of some backups. A list is read only when a question concerns that list. An answer may take an unneeded object for needed.
+ * The objects that a set of backups references. Lists are read only when a query touches them. Queries can return false positives.
  *
- * <p>Threading: for one thread at a time; the methods block. Errors: {@link ObjectStoreException}. A point or a list that cannot be read may need any
- * object, so no object passes for unneeded then.
+ * <p>Threading: not thread-safe; the methods block and throw {@link ObjectStoreException}. An unreadable manifest or list could reference
+ * any object, so nothing is reported as unreferenced then.
  */
 public final class NeededObjects {
     private final Archive archive;
@@ -27,17 +27,17 @@ public final class NeededObjects {
     private final IdFilter ids = new IdFilter();
     private final Map<PartitionKey, Set<LogObject>> unopened = new HashMap<>();
 
-    /** Knows no backup. */
+    /** Starts with no backups. */
     public NeededObjects(Archive archive) {
         this.archive = archive;
     }
 
-    /** Whether all added backups are among some backups. */
+    /** Whether every added backup is in this list. */
     public boolean isWithin(List<BackupId> all) {
         return Set.copyOf(all).containsAll(backups);
     }
 
-    /** Reads the points that were not added before. */
+    /** Reads the manifests that have not been added yet. */
     public void add(List<BackupId> all) throws InterruptedException {
         for (BackupId id : all) {
             if (!backups.contains(id)) {
@@ -58,7 +58,7 @@ public final class NeededObjects {
         return unopened.computeIfAbsent(log, _ -> new LinkedHashSet<>());
     }
 
-    /** Tells by its id whether an object below {@code logs/} may be needed. */
+    /** Tests by ID whether an object under {@code logs/} may be referenced. */
     public LongPredicate ofBackups() throws InterruptedException {
         Parallel.forEach(
                 List.copyOf(unopened.keySet()),
@@ -67,7 +67,7 @@ public final class NeededObjects {
         return ids::mayHave;
     }
 
-    /** Whether a key below {@code tiers/} may be needed. */
+    /** Whether a key under {@code tiers/} may be referenced. */
     public boolean mayHaveTiered(String key) throws InterruptedException {
         Optional<ObjectName> name = ObjectName.ofKey(key);
         Optional<TierLog> log = TierLog.ofKey(key);
@@ -83,12 +83,12 @@ public final class NeededObjects {
             if (e.mayPass()) {
                 throw e;
             }
-            return true; // one lost list must not keep the objects of other offsets
+            return true; // one lost list must not protect the objects of other offsets
         }
         return ids.mayHave(name.get().id());
     }
 
-    /** The highest lists come first, so that a list below several lists is read once. */
+    /** Opens the highest lists first, so that a list shared by several parents is read only once. */
     private void open(PartitionKey log, Predicate<LogObject> isWanted) throws InterruptedException {
         Set<LogObject> lists = listsOf(log);
         while (true) {

@@ -15,18 +15,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes and opens the lists of logs. A list never changes, and many backups share a list. So a point has a few dozen entries for a log of any
- * length, and no method holds a whole log's objects in memory.
+ * Reads and writes the object lists of logs. Lists are immutable and shared between backups, so a manifest needs only a few dozen entries
+ * for a log of any length, and no method holds all of a log's objects in memory.
  *
- * <p>Threading: safe for use by several threads; the methods block. Errors: {@link ObjectStoreException}.
+ * <p>Threading: thread-safe; the methods block and throw {@link ObjectStoreException}.
  */
 public record ObjectTree(Archive archive) {
-    /** The entries of one list. */
+    /** The number of entries per list. */
     static final int WIDTH = 32;
 
     private static final int MAX_MISSING_IN_A_LOG = 100;
 
-    /** More topics are found by one listing of the whole store. */
+    /** For more topics than this, the whole store is listed once instead. */
     private static final int LISTED_TOPICS = 8;
 
     /** The entries of a list. Fails when the list is missing or damaged. */
@@ -34,7 +34,7 @@ public record ObjectTree(Archive archive) {
         return archive.findEntries(list).orElseThrow(() -> archive.lacks(list.key(), "missing or damaged"));
     }
 
-    /** Visits the objects with batches that end after an offset, in the order of their offsets. */
+    /** Visits the data objects that end after an offset, in offset order. */
     public void walk(List<LogObject> entries, long from, ClusterCaller.Action<LogObject> action)
             throws InterruptedException {
         for (LogObject entry : entries) {
@@ -46,7 +46,7 @@ public record ObjectTree(Archive archive) {
         }
     }
 
-    /** The entries that have an offset of a range. A list that reaches beyond the range is opened, unless the list is missing or damaged. */
+    /** The entries that overlap a range. A list that extends beyond the range is expanded, unless it is missing or damaged. */
     public List<LogObject> within(List<LogObject> entries, long from, long end) throws InterruptedException {
         List<LogObject> kept = new ArrayList<>();
         for (LogObject entry : entries) {
@@ -61,8 +61,8 @@ public record ObjectTree(Archive archive) {
     }
 
     /**
-     * Moves each full row of entries of one level into a new list. An entry that begins before the log's start stays outside, or the next backup
-     * would open the new list again.
+     * Moves each full run of same-level entries into a new list. An entry that begins before the log start offset stays out, or the next
+     * backup would have to expand the new list again.
      */
     public List<LogObject> fold(List<LogObject> entries, long start, long term) throws InterruptedException {
         List<LogObject> folded = new ArrayList<>();
@@ -86,7 +86,7 @@ public record ObjectTree(Archive archive) {
                         .allMatch(each -> each.level() == level && each.from() >= start);
     }
 
-    /** Uploads a list of some entries. */
+    /** Uploads a list of these entries. */
     public LogObject write(List<LogObject> entries, long digest, long term) throws InterruptedException {
         LogObject first = entries.getFirst();
         LogObject last = entries.getLast();
@@ -118,8 +118,8 @@ public record ObjectTree(Archive archive) {
     }
 
     /**
-     * The objects and lists below some entries that the store lacks or has with another size; at most the first hundred of each log. Lists the
-     * store, and reads each list. Among millions of objects, one call may overlook a missing object, and the next call overlooks other objects.
+     * The objects and lists under these entries that are missing from the store or have the wrong size, up to 100 per log. Lists the store
+     * and reads every list. Among millions of objects, a call may overlook a missing one, but each call overlooks different ones.
      */
     public List<LogObject> missing(Stream<LogObject> entries) throws InterruptedException {
         Map<PartitionKey, List<LogObject>> logs =

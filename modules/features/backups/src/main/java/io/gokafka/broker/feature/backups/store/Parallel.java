@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
-/** Runs blocking calls side by side, on virtual threads. */
+/** Runs blocking calls concurrently on virtual threads. */
 public final class Parallel {
     private Parallel() {}
 
@@ -32,7 +32,7 @@ public final class Parallel {
         return ordered;
     }
 
-    /** Begins the items in their order. After a failure no item is begun, and the first failure is thrown when the running items have ended. */
+    /** Starts the items in order. After a failure it starts no more, and throws the first failure once the running items have finished. */
     public static <T> void forEach(Collection<T> items, int atOnce, ClusterCaller.Action<T> action)
             throws InterruptedException {
         Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
@@ -63,7 +63,7 @@ public final class Parallel {
         } catch (RuntimeException e) {
             failures.add(e);
         } catch (Error e) {
-            failures.add(new IllegalStateException(e)); // an item that was not done must not pass for done
+            failures.add(new IllegalStateException(e)); // a skipped item must not count as done
         }
         waiting.clear();
     }

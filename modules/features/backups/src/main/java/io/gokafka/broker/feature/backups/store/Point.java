@@ -8,15 +8,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * One backup: the cluster at one moment. Immutable.
+ * Describes one backup: a consistent cut of the cluster. Immutable.
  *
- * @param clusterId the id that clients know
+ * @param clusterId the ID that clients see
  * @param level the cluster's feature level
- * @param settings what was set for all running brokers
- * @param users by name, the credentials; none for a user whose deletion is remembered
- * @param states by kind, the exported parts of each feature's state
- * @param lacks what a partial backup lacks
- * @param excluded the topics that a setting has left out
+ * @param settings the cluster-wide dynamic settings
+ * @param users credentials by username; empty for a user whose deletion is remembered
+ * @param states the exported parts of each feature's state, by kind
+ * @param lacks what a partial backup is missing
+ * @param excluded the topics that a setting excluded
  */
 public record Point(
         Backup summary,
@@ -28,7 +28,7 @@ public record Point(
         Map<String, Map<String, byte[]>> states,
         List<Lack> lacks,
         List<String> excluded) {
-    /** A point that has the whole cluster. */
+    /** A manifest without omissions or exclusions. */
     public Point(
             Backup summary,
             String clusterId,
@@ -41,11 +41,12 @@ public record Point(
     }
 
     /**
-     * Something that the cluster had, and the backup has not.
+     * Something in the cluster that is missing from the backup.
      *
-     * @param topic empty when the lack concerns all topics
-     * @param text a sentence without its full stop
-     * @param lastBackup the id of the newest backup without this lack; empty for none. No cleanup deletes that backup while the lack lasts
+     * @param topic empty if it concerns all topics
+     * @param text a sentence without its final period
+     * @param lastBackup the ID of the newest backup without this omission, or empty if there is none. Cleanup keeps that backup for as long
+     *     as the omission lasts
      */
     public record Lack(String topic, String text, String lastBackup) {}
 
@@ -62,15 +63,15 @@ public record Point(
     /**
      * A partition's records.
      *
-     * @param start the log start offset. The first object may begin before this offset
-     * @param tiered the entries for the records in tiered storage
-     * @param own the entries for the records that backups have read from the disks
+     * @param start the log start offset; the first object may begin before it
+     * @param tiered the entries for records in tiered storage
+     * @param own the entries for records that backups read from disk
      */
     public record Log(long start, long end, List<LogObject> tiered, List<LogObject> own) {
         /** A log without records. */
         public static final Log EMPTY = new Log(0, 0, List.of(), List.of());
 
-        /** Of objects that are no lists. */
+        /** Splits data objects into tiered and own entries. */
         public Log(long start, long end, List<LogObject> objects) {
             this(
                     start,
@@ -79,7 +80,7 @@ public record Point(
                     objects.stream().filter(each -> each.tiered().isEmpty()).toList());
         }
 
-        /** All entries, in the order of their offsets. An entry may begin before the end of the entry before. {@link ObjectTree} opens the lists. */
+        /** All entries, in offset order. An entry may overlap the previous one. Use {@link ObjectTree} to expand lists. */
         public List<LogObject> objects() {
             return Stream.concat(tiered.stream(), own.stream()).toList();
         }
@@ -90,7 +91,7 @@ public record Point(
         return objectsOf(topics);
     }
 
-    /** The entries of some topics. */
+    /** The entries of these topics. */
     public static Stream<LogObject> objectsOf(List<Topic> topics) {
         return topics.stream().flatMap(topic -> topic.logs().stream()).flatMap(log -> log.objects().stream());
     }

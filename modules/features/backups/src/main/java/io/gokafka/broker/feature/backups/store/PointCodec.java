@@ -21,7 +21,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The stored format of a backup {@link Point}. Later releases must remain able to read every version of it. */
+/** The stored format of a {@link Point}. Later releases must remain able to read every version of it. */
 final class PointCodec {
     /** The summary always fits in this many bytes at the start. */
     static final int HEAD_BYTES = 256;

@@ -10,18 +10,18 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Why a backup or a restore does not go on.
+ * Why a backup or restore is not making progress.
  *
- * @param needsOperator whether the same work would fail again
+ * @param needsOperator whether a retry would fail again
  */
 public record Problem(String text, boolean needsOperator) {
     /** Nothing is wrong. */
     public static final Problem NONE = new Problem("", false);
 
-    /** These refusals end when a broker has caught up. */
+    /** These errors clear once a broker has caught up. */
     private static final Set<ErrorCode> PASSING = EnumSet.of(ErrorCode.UNKNOWN_PARTITION, ErrorCode.UNKNOWN_BROKER);
 
-    /** Of a failure. A defect is logged. */
+    /** Describes a failure, and logs it if it is a bug. */
     public static Problem of(RuntimeException failure, Failures failures) {
         if (failure instanceof ObjectStoreException store) {
             return new Problem(Printable.message(String.valueOf(store.getMessage())), !store.mayPass());

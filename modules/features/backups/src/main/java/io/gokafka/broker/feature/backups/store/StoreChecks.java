@@ -14,13 +14,13 @@ import java.util.concurrent.ConcurrentSkipListSet;
 
 /** Checks that all brokers see the same store. */
 public final class StoreChecks {
-    /** Longer than a plugin waits for its store. */
+    /** Longer than a store plugin's own timeouts. */
     public static final Duration STORE_TIMEOUT = Duration.ofMinutes(4);
 
     private StoreChecks() {}
 
     /**
-     * Has each reachable broker look for an object that this broker sees. A broker that does not answer is passed over.
+     * Asks each reachable broker to look for an object that this broker can see. Unresponsive brokers are skipped.
      *
      * @param store as in {@link FindObject}
      */
@@ -29,7 +29,7 @@ public final class StoreChecks {
         var _ = requireShared(cluster, new FindObject(store, key), archive.url());
     }
 
-    /** The same for any question. Returns the brokers that have found the object. */
+    /** The same for any {@link FindObject} request. Returns the brokers that found the object. */
     public static Set<BrokerId> requireShared(ClusterCaller cluster, FindObject question, String url)
             throws InterruptedException {
         List<BrokerId> others = reachableOthers(cluster);

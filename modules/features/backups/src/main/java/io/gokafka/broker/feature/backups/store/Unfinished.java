@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a running backup has uploaded, so that the metadata's next leader can go on. Only a cleanup deletes these objects, and a cleanup only
- * follows a new backup.
+ * A checkpoint of what a running backup has uploaded, from which the next metadata leader can resume. The objects stay available, because
+ * only a cleanup deletes them, and a cleanup only follows a new backup.
  *
- * @param after the id of the newest backup when the uploads began; empty for none
- * @param fullTicket the last request for a full backup that the uploads honour
+ * @param after the ID of the newest backup when the uploads began, or empty if there was none
+ * @param fullTicket the last request for a full backup that the uploads satisfy
  */
 public record Unfinished(String after, long fullTicket, Map<PartitionKey, Point.Log> logs) {
     private static final int MAGIC = 0x474b_4255; // GKBU

@@ -26,15 +26,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The backup {@code uploaded}: the newest backup, and all records that tiered storage has uploaded since. No object has this point, so each broker
- * makes the point from listings of the store.
+ * The virtual backup {@code uploaded}: the newest backup, plus everything that tiered storage has uploaded since. It has no stored
+ * manifest, so each broker builds one by listing the store.
  *
- * <p>Threading: for one thread and one use; blocks. Errors: {@link ObjectStoreException}, and {@code UNKNOWN_BACKUP}.
+ * <p>Threading: not thread-safe; single use; blocks. Throws {@link ObjectStoreException} and {@code UNKNOWN_BACKUP}.
  */
 public final class Uploaded {
     private static final String NAME = "uploaded";
 
-    /** An id has a hash of the topics, a random part, and the id of the backup. The random part keeps brokers from using an earlier listing. */
+    /**
+     * An ID consists of a hash of the topics, a random part and the base backup's ID. The random part stops brokers from reusing an earlier
+     * listing.
+     */
     private static final Pattern ID =
             Pattern.compile(NAME + "(?:-(\\p{XDigit}{8})\\p{XDigit}{8}(?:-after-([\\w-]+))?)?");
 
@@ -50,12 +53,12 @@ public final class Uploaded {
         this.archive = archive;
     }
 
-    /** Whether a backup's name or id means this point. */
+    /** Whether a backup name or ID refers to this virtual backup. */
     public static boolean isMeant(String backup) {
         return ID.matcher(backup).matches();
     }
 
-    /** The id of the stored backup that a restore of some backup reads. */
+    /** The ID of the stored backup that restoring this one reads. */
     public static Optional<String> storedBackupOf(String id) {
         Matcher parts = ID.matcher(id);
         return parts.matches() ? Optional.ofNullable(parts.group(2)) : Optional.of(id);
@@ -111,7 +114,7 @@ public final class Uploaded {
                 Map.of());
     }
 
-    /** All brokers of a restore must find the same topics. */
+    /** Every broker in a restore must find the same topics. */
     private String idFor(String name, Optional<String> baseId) {
         int hash = topics.values().stream()
                 .mapToInt(topic -> 31 * topic.id().hashCode() + topic.logs().size())
@@ -129,7 +132,7 @@ public final class Uploaded {
         return name;
     }
 
-    /** An earlier version has stored no names. Such a topic is named by its id, and keeps all records. */
+    /** For a store without a topic catalog. Each topic is named after its ID, and retains all records. */
     private List<Point.Topic> unnamedTopics() throws InterruptedException {
         Map<UUID, Integer> partitions = new TreeMap<>();
         archive.objects()
@@ -157,7 +160,7 @@ public final class Uploaded {
                 .toList();
     }
 
-    /** Of two topics with one name, the backup's topic keeps the name, because the groups' offsets belong to that topic. */
+    /** If two topics share a name, the backup's keeps it, because the group offsets refer to that topic. */
     private void add(Point.Topic tiered) {
         Point.Topic known = topics.get(tiered.id());
         List<Point.Log> logs = new ArrayList<>(known == null ? List.of() : known.logs());

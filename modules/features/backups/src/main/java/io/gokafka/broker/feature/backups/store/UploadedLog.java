@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Continues a backup's log by the keys of the partition's tiered objects. A leader uploads only committed records, so objects with the same offsets
- * have the same records, unless a recovery has taken the log back. For one thread at a time.
+ * Extends a backup's log using the keys of the partition's tiered objects. Leaders upload only committed records, so objects with the same
+ * offsets hold the same records, unless a recovery rolled the log back. Not thread-safe.
  */
 final class UploadedLog {
-    /** The objects of one index of tiered storage. */
+    /** The number of objects in a tiered storage index. */
     private static final int INDEXED = 64;
 
     private final PartitionKey key;
@@ -34,7 +34,7 @@ final class UploadedLog {
     }
 
     void add(ObjectStore.Listed listed) {
-        // A store that forbids deletion keeps an ended hold, with another text.
+        // A store that forbids deletion keeps a released hold, with different content.
         hasTwoHistories |= listed.key().endsWith("/held") && listed.size() == "held\n".length();
         ObjectName.ofKey(listed.key()).ifPresent(name -> {
             LogObject entry = entry(name, Math.toIntExact(listed.size()), listed.size());
@@ -46,7 +46,7 @@ final class UploadedLog {
         });
     }
 
-    /** Leaves out the objects that an operator has given up after a recovery. The mark has a term, and then their ids. */
+    /** Excludes the objects that an operator abandoned after a recovery. The marker holds a term followed by their IDs. */
     void leaveOut(ByteBuffer agreed) {
         Set<Long> ids = new HashSet<>();
         for (int at = Long.BYTES; at + Long.BYTES <= agreed.remaining(); at += Long.BYTES) {
@@ -73,7 +73,7 @@ final class UploadedLog {
                         name.isIndex() ? INDEXED : 0));
     }
 
-    /** What the result of {@link #after} lacks, as the end of a sentence about the partition. */
+    /** What is missing from the result of {@link #after}, phrased as the end of a sentence about the partition. */
     Optional<String> lack() {
         return lack;
     }
@@ -115,7 +115,7 @@ final class UploadedLog {
                 Stream.concat(base.own().stream(), chain.stream()).toList());
     }
 
-    /** Puts an index in the place of the chain's last objects, which keeps a long history within the heap. */
+    /** Replaces the last objects in the chain with their index, so that a long history fits in the heap. */
     private void useIndex(List<LogObject> chain) {
         LogObject index = indexesByEnd.get(chain.getLast().end());
         if (index == null || chain.size() < INDEXED) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * When users were last deleted, so that a restore does not revive their old certificates and tokens. The times are stored among a
- * {@link Point}'s states, where earlier versions ignore them. Pure.
+ * When users were last deleted, so that a restore does not revive their old certificates and tokens. The times are stored among a {@link
+ * Point}'s states, where the previous release ignores them. Pure.
  */
 public final class UserDeletions {
     private static final String KIND = "user-deletions";

@@ -1,4 +1,4 @@
-/** What backups keep in an object store, and how they read and write it. {@code docs/reference/backup-format.md} describes the objects. */
+/** Reads and writes the objects that make up backups. {@code docs/reference/backup-format.md} describes them. */
 @NullMarked
 package io.gokafka.broker.feature.backups.store;
 
